@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 class BackupInHostTest {
   @Test
   void theBackupOfEveryReleaseBecomesAGroup(@TempDir Path directory) throws Exception {

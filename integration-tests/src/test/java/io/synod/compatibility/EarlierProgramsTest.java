@@ -39,7 +39,6 @@ class EarlierProgramsTest {
 
   /** In a JVM of its own, because today's examples have classes of the same names. */
   @Test
-  @Tag("realtime")
   void theirTestsPassWithThePluginJarOfThatRelease() throws Exception {
     Path classes = compile();
     Path log = directory.resolve("log");

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A state that the newest release kept in the heap moves to disk, with snapshot and log. */
 @Tag("slow")
-@Tag("realtime")
 class ImportToDiskTest {
   /** {@link Warehouse.State} with a table in place of its map. */
   record State(

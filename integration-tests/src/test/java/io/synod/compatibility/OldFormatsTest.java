@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one node has a snapshot.
  */
 @Tag("slow")
-@Tag("realtime")
 class OldFormatsTest {
   @TempDir
   Path directory;

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a release has stored opens, whole, in this one. */
 @Tag("slow")
-@Tag("realtime")
 class StoredDataTest {
   @TestFactory
   Stream<DynamicTest> theDataOfEveryReleaseOpens(@TempDir Path directory) {

@@ -24,7 +24,6 @@ class SurfaceTest {
     assertCompatible(Surface.declared());
   }
 
-  @Tag("realtime")
   @Test
   void answersAndMetricsOfEveryReleaseRemain(@TempDir Path directory) throws Exception {
     assertCompatible(Surface.observed(directory));

@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The next release can be added: this code writes every data set, and reads it again. */
 @Tag("slow")
-@Tag("realtime")
 class WriteDataTest {
   @ParameterizedTest
   @MethodSource("io.synod.compatibility.Fixture#all")

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of commands. One run of {@link ForcingProgram} under strace shows which reach the system.
  */
 @Tag("slow")
-@Tag("realtime")
 class SystemCallsTest {
   private static final Pattern STEP = Pattern.compile("mkdir.*/step-([\\w-]+)\"");
   private static final Pattern FORCE = Pattern.compile("sync\\(\\d+<[^>]*/step-([^>]+)>");

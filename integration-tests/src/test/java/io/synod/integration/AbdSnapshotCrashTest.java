@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes count without a pause, each first in its register a and then in its register b. */
 @Tag("slow")
-@Tag("realtime")
 class AbdSnapshotCrashTest {
   private static final List<String> WRITERS = List.of("n1", "n2");
   private static final List<String> NAMES = List.of("n1a", "n2a", "n1b", "n2b");

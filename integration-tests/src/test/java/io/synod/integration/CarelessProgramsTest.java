@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that go on using an array or a state machine after they have handed it over. */
 @Tag("slow")
-@Tag("realtime")
 class CarelessProgramsTest {
   private final String address = "127.0.0.1:" + FreePorts.one();
   @TempDir

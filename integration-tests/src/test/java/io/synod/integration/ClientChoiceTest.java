@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client knows only n1, the single member of a cluster that can move to n2. */
 @Tag("slow")
-@Tag("realtime")
 class ClientChoiceTest {
   private static final String CLUSTER = "orders";
   private static final Duration SHORT = Duration.ofMillis(300);

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  * or busy the machine is. The bounds leave room for other releases of the JVM and the kernel.
  */
 @Tag("slow")
-@Tag("realtime")
 class CostOfACommandTest {
   private static final int PAYLOAD = 1024;
   private static final int TOGETHER = 512;

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The quorum system in {@code docs/simulation.md}, compiled into a jar and simulated. */
 @Tag("slow")
-@Tag("realtime")
 class CustomQuorumsTest {
   private static final String TIE = "&& voted.contains(acceptors.get(0))";
 

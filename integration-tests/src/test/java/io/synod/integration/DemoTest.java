@@ -18,7 +18,6 @@ import picocli.CommandLine;
 
 /** The demo, only shorter, in each variant. DemoCommandTest has the default one. */
 @Tag("slow")
-@Tag("realtime")
 class DemoTest {
   /** In this JVM, as starting one takes as long as the demo. Two clients make little load. */
   private static JsonNode demo(String variant, int seconds, String... more) throws IOException {

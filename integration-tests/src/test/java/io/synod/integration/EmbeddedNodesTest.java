@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes embedded in one program, with the Java client: failing, lagging and returning. */
 @Tag("slow")
-@Tag("realtime")
 class EmbeddedNodesTest {
   private static final int SIZE = 3;
   private static final int BURST = 5_000;

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole nodes check the quorums of a plugin, and give it its keys. */
 @Tag("slow")
-@Tag("realtime")
 class OwnQuorumsTest {
   private static final Setting<Integer> COPIES = Setting.integer("synod.own.copies", 1, 1, 9, "");
   private static final Setting<String> SITES = Setting.text("synod.own.sites", "all", "");

@@ -49,7 +49,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * passes its contract by itself.
  */
 @Tag("slow")
-@Tag("realtime")
 class PluginMatrixTest {
   private static final int SIZE = 3;
   private static final int COMMANDS = 20;

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * each with a data directory of its own.
  */
 @Tag("slow")
-@Tag("realtime")
 class PostgresClusterTest {
   private static final int CLIENTS = 4;
   private static final int SOME = 20;

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code .ci/run} installs them.
  */
 @Tag("slow")
-@Tag("realtime")
 class RedisLibrariesTest {
   @TempDir
   private Path directory;

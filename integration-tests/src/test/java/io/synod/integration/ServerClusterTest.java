@@ -26,7 +26,6 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.params.SetParams;
 
 /** Three processes as in {@code examples/cluster}, a real Redis client, and {@code kill -9}. */
-@Tag("realtime")
 @Tag("slow")
 class ServerClusterTest {
   private static final int CLIENTS = 4;

@@ -27,12 +27,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client on another machine, as far as the node can tell. */
-@Tag("realtime")
 class TypedClientTest {
   private static final Duration OFTEN = Duration.ofMillis(20);
 

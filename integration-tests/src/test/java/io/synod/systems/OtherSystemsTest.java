@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs in a JVM that has the name of another system, and files that refuse what it refuses. */
 @Tag("slow")
-@Tag("realtime")
 class OtherSystemsTest {
   @TempDir
   private Path directory;

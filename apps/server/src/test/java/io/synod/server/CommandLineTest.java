@@ -30,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-@Tag("realtime")
 class CommandLineTest {
   private static final String CLOSED = FreePorts.HOST + ":" + FreePorts.one();
   private static final String EXAMPLE = "../../examples/cluster/n1.properties";

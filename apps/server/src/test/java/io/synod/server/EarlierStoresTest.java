@@ -107,7 +107,6 @@ class EarlierStoresTest {
   }
 
   @Test
-  @Tag("realtime")
   void anEmbeddedNodeAndTheCommandsUseTheEarlierStore() throws Exception {
     String path = file("yaml", "synod: {data: D/$HOME, cluster: no, node: 010, transport: local,"
         + " members: '8@localhost:1'}").path().toString();

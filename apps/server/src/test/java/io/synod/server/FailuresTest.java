@@ -18,12 +18,10 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What three commands print about failures of two machines with a witness. */
-@Tag("realtime")
 class FailuresTest {
   private static final String WITNESS = "s3://bucket/orders";
 

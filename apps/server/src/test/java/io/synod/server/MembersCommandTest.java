@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code members} and {@code leader} against a node over HTTP. */
 @Tag("slow")
-@Tag("realtime")
 class MembersCommandTest {
   private static final Change REMOVE = new Change.Remove(NodeId.of("n1"));
 

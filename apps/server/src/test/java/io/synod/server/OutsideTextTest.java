@@ -88,7 +88,6 @@ class OutsideTextTest {
   }
 
   @Test
-  @Tag("realtime")
   void theAnswersOfANodeAreFitForATerminal() throws IOException {
     HttpRoutes routes = new HttpRoutes().get("/status",
         request -> CompletableFuture.completedFuture(AdminResponse.ok(Map.of("problem", TEXT))));

@@ -259,7 +259,6 @@ class SavedConfigurationsTest {
   }
 
   @Test
-  @Tag("realtime")
   void aPathThatTheLocaleCannotSpellIsRefusedWithTheCause() throws Exception {
     Path output = directory.resolve("output");
     ProcessBuilder builder = new ProcessBuilder(System.getProperty("java.home") + "/bin/java",

@@ -15,11 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A callback that fails or blocks does not affect others. */
-@Tag("realtime")
 class CallbackExecutorTest {
   private final Watchdog watchdog = new Watchdog("test-watch", Duration.ofMillis(10));
   private final List<String> done = new CopyOnWriteArrayList<>();

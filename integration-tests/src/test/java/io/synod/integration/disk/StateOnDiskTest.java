@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-@Tag("realtime")
 class StateOnDiskTest {
   private static final int ITEMS = 500;
   private static final String NO_LOG_FILES = "synod.log.keep-bytes=0";

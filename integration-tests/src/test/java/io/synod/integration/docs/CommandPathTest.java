@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A command and a change of members pass the methods that the documentation lists. */
 @Tag("slow")
-@Tag("realtime")
 class CommandPathTest {
   private static final String TABLE = "| step | method |";
   private static final Pattern METHOD = Pattern.compile("([A-Z]\\w*\\.)+[a-z]\\w*");

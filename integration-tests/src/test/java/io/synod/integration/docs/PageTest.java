@@ -8,7 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A reader follows pages of the documentation in an empty directory. */
 @Tag("docs")
-@Tag("realtime")
 abstract class PageTest {
   @TempDir
   Path directory;

@@ -25,7 +25,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * to produce, a series keeps its name and labels, and gets the values of that fault.
  */
 @Tag("slow")
-@Tag("realtime")
 class AlertRulesTest {
   private static final String MINUTES = "x30";
   private static final long GIB = 1L << 30;

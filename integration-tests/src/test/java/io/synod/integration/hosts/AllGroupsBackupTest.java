@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of all groups in a Java program. */
 @Tag("slow")
-@Tag("realtime")
 class AllGroupsBackupTest {
   @TempDir
   private Path directory;

@@ -30,7 +30,6 @@ import redis.clients.jedis.RedisClusterClient;
 
 /** The cluster clients of Redis go on through a partition and a kill, and lose no write. */
 @Tag("slow")
-@Tag("realtime")
 class ClusterLibrariesTest {
   /** One in each of the three shards. */
   private static final List<String> TAGS = List.of("{b}", "{c}", "{a}");

@@ -44,7 +44,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 class GroupClientsTest {
   private static final byte[] NOTHING = new byte[0];
   private static final Settings PATIENT =

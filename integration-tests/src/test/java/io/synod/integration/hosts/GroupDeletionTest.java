@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All deletions are requested at n1, which has no copy. */
 @Tag("slow")
-@Tag("realtime")
 class GroupDeletionTest {
   private static final List<String> VARIANTS =
       List.of("multi-paxos", "cheap-paxos", "vertical-paxos");

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which keys of a host reach which group. */
 @Tag("slow")
-@Tag("realtime")
 class GroupKeysTest {
   private static final String SKIP = "synod.replication.skip";
   private static final int COMMANDS = 12;

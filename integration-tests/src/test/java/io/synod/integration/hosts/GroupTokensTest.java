@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-@Tag("realtime")
 class GroupTokensTest {
   record Doors(Locks locks) implements Locks.In {}
 

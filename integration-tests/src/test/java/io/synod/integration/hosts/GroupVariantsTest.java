@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Groups run the variant that the master stores, and change it while they serve. */
 @Tag("slow")
-@Tag("realtime")
 class GroupVariantsTest {
   @TempDir
   private Path directory;

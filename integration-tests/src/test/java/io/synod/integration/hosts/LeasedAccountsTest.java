@@ -48,7 +48,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases and transactions together, on real hosts. Each test has groups of its own. */
 @Tag("slow")
-@Tag("realtime")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LeasedAccountsTest {
   private static final Types<Bank> TYPES = Types.of(1, Bank.class).add(2, Book.class)

@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions end and stay whole when hosts fail or are saved. The east is on disk. */
 @Tag("slow")
-@Tag("realtime")
 class OpenTransactionsTest {
   private static final List<String> GROUPS = List.of("east", "west");
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A host starts with an empty directory, or with that of another cluster. */
 @Tag("slow")
-@Tag("realtime")
 class OtherClusterOfHostsTest {
   @TempDir
   private Path directory;

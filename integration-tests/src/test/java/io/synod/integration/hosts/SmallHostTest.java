@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose groups together get more than its heap holds. */
 @Tag("slow")
-@Tag("realtime")
 class SmallHostTest {
   private static final int SHARDS = 40;
   private static final byte[] KEY = {'k'};

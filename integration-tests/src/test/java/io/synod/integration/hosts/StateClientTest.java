@@ -54,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No test adds a finisher or announces a version. */
 @Tag("slow")
-@Tag("realtime")
 class StateClientTest {
   /** The blocks have each other's numbers. */
   private static final Types<Wallets> RENUMBERED = Types.of(1, Wallets.class)

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each group has counted to 1 at all its copies, and then to 3 without those at n2. */
 @Tag("slow")
-@Tag("realtime")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StoppedHostsTest {
   private static final List<String> DURABLE =

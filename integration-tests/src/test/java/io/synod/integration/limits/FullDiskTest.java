@@ -27,7 +27,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Servers whose data directories are small file systems; needs the right to mount them. */
 @Tag("slow")
-@Tag("realtime")
 class FullDiskTest {
   private static final int FILLER = 36 << 20;
   private static final String VALUE = "v".repeat(100_000);

@@ -32,7 +32,6 @@ import redis.clients.jedis.Jedis;
  * a Redis client works on at the same node.
  */
 @Tag("slow")
-@Tag("realtime")
 class HostileInputTest {
   private static final int READ_MILLIS = 30_000;
   private static final int LARGE = 1 << 20;

@@ -21,7 +21,6 @@ import redis.clients.jedis.Jedis;
 
 /** Three servers with TLS, whose links to each other carry 250 kB a second. */
 @Tag("slow")
-@Tag("realtime")
 class NarrowLinksTest {
   private static final int BYTES_PER_SECOND = 250_000;
   private static final String LARGE = "x".repeat(500_000);

@@ -27,7 +27,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Requests that a node must refuse: too large, too many, or without a quorum. */
 @Tag("slow")
-@Tag("realtime")
 class OverloadTest {
   private static final int CLIENTS = 60;
   private static final int EACH = 20;

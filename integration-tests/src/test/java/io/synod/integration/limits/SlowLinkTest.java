@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A step works if its bytes need longer than the time-out, as long as they move. */
 @Tag("slow")
-@Tag("realtime")
 class SlowLinkTest {
   private static final int BYTES_PER_SECOND = 125_000;
   private static final Value LARGE = Value.of(new byte[500_000]);

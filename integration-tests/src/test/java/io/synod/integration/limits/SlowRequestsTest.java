@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** A client repeats nothing that takes longer than its time-outs for one node. */
 @Tag("slow")
-@Tag("realtime")
 class SlowRequestsTest {
   private static final int BYTES_PER_SECOND = 250_000;
   private static final int LARGEST = 1 << 20;

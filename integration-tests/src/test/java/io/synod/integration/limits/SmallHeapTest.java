@@ -17,7 +17,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Servers with 64 MB of heap and the default settings. */
 @Tag("slow")
-@Tag("realtime")
 class SmallHeapTest {
   private static final String HEAP = "64m";
   private static final String VALUE = "v".repeat(100_000);

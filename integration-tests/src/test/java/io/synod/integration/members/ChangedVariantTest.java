@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The procedures that make new stores, in a cluster that has changed its authority. */
 @Tag("slow")
-@Tag("realtime")
 class ChangedVariantTest {
   @TempDir
   private Path directory;

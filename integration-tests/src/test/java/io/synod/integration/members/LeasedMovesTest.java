@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * that holds the leases is killed, and back.
  */
 @Tag("slow")
-@Tag("realtime")
 class LeasedMovesTest {
   private static final int CLIENTS = 4;
   private static final int SOME = 20;

@@ -21,7 +21,6 @@ import redis.clients.jedis.Jedis;
 
 /** Vertical Paxos with processes: three keep configurations, and two keep the data. */
 @Tag("slow")
-@Tag("realtime")
 class MasterGroupTest {
   private static final int FIRST = 0;
   private static final int SECOND = 1;

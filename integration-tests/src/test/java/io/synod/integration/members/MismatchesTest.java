@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was given another transport or no TLS in one step says so, as do the others. */
 @Tag("slow")
-@Tag("realtime")
 class MismatchesTest {
   private static final NodeId N3 = NodeId.of("n3");
 

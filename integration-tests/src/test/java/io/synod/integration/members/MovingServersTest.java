@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Six processes as in {@code examples/cluster}: the service moves from three to the others. */
 @Tag("slow")
-@Tag("realtime")
 class MovingServersTest {
   private static final int CLIENTS = 6;
   private static final int SOME = 20;

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the sequence of commands in {@code docs/passive.md}.
  */
 @Tag("slow")
-@Tag("realtime")
 class PassiveMovesTest {
   private static final int CLIENTS = 4;
   private static final int SOME = 20;

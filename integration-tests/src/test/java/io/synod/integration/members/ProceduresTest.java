@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * only these.
  */
 @Tag("slow")
-@Tag("realtime")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProceduresTest {
   private static final int AT_ONCE = 2;

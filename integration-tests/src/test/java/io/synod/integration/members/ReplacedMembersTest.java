@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All members that a node knows have been replaced while it was down, or before it was new. */
 @Tag("slow")
-@Tag("realtime")
 class ReplacedMembersTest {
   private static final int AWAY = 2;
   private static final int NEW = 5;

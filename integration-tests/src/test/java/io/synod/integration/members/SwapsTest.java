@@ -41,7 +41,6 @@ import redis.clients.jedis.Jedis;
  * answer. Writes the longest pause of each swap to {@code target/swap-pauses.txt}.
  */
 @Tag("slow")
-@Tag("realtime")
 class SwapsTest {
   private static final String STORAGE = "synod.storage";
   private static final String TRANSPORT = "synod.transport";

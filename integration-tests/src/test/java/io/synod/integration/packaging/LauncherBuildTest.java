@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When {@code ./synod} builds, and what it keeps. Scripts stand in for Maven, git and Java. */
-@Tag("realtime")
 class LauncherBuildTest {
   private static final String SOURCE = "api/src/main/A.java";
 

@@ -13,14 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./synod} and {@code bin/synod} without jars: the JVM prints its flags, and ends. */
-@Tag("realtime")
 class LaunchersTest {
   private static final String PRINT = " -XX:+PrintCommandLineFlags -version";
 

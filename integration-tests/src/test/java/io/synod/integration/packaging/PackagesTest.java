@@ -21,7 +21,6 @@ import redis.clients.jedis.Jedis;
 
 /** What {@code apps/packaging/build-packages} creates. */
 @Tag("slow")
-@Tag("realtime")
 class PackagesTest {
   private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
 

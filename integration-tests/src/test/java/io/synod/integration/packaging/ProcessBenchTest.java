@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * so they use the jars of the launcher, whose classes are stored.
  */
 @Tag("slow")
-@Tag("realtime")
 class ProcessBenchTest {
   @TempDir
   private Path directory;

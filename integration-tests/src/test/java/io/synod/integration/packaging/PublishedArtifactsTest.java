@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a project gets that depends on the published artifacts. Needs the jars of this build. */
-@Tag("realtime")
 @Tag("slow")
 class PublishedArtifactsTest {
   private static final int MAX_JARS = 30;

@@ -18,7 +18,6 @@ import redis.clients.jedis.Jedis;
 
 /** The jar of {@code examples/third-party}, dropped into processes and chosen by name. */
 @Tag("slow")
-@Tag("realtime")
 class ThirdPartyPluginsTest {
   @TempDir
   private Path directory;

@@ -23,7 +23,6 @@ import redis.clients.jedis.params.SetParams;
 
 /** {@code synod backup} and {@code restore} with server processes, as an operator uses them. */
 @Tag("slow")
-@Tag("realtime")
 class BackupTest {
   private static final int KEYS = 1000;
   private static final int RESTORED = 1;

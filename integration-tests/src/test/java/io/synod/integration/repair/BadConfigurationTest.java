@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The errors of the command line for an invalid configuration. */
 @Tag("slow")
-@Tag("realtime")
 class BadConfigurationTest {
   private static final List<String> GOOD = List.of(
       "synod.node = n1", "synod.cluster = example", "synod.members = n1@127.0.0.1:7371",

@@ -24,7 +24,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Two of three are lost for good: {@code members force} founds a new cluster from the third. */
 @Tag("slow")
-@Tag("realtime")
 class LostMajorityTest {
   private static final int SURVIVOR = 2;
   private static final int NEWCOMER = 3;

@@ -33,7 +33,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * left; the other two go on and hold all that was acknowledged.
  */
 @Tag("slow")
-@Tag("realtime")
 class LostStoreTest {
   private static final int VICTIM = 2;
   private static final int KEYS = 200;

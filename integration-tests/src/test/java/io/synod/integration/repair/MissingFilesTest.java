@@ -28,7 +28,6 @@ import picocli.CommandLine;
 
 /** A node with incomplete files refuses to start and names the missing file. */
 @Tag("slow")
-@Tag("realtime")
 class MissingFilesTest {
   private static final int PORT = FreePorts.one();
 

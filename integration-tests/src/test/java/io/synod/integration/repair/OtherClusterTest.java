@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real nodes get the directory, or a passive acceptor, of an earlier cluster with their name. */
 @Tag("slow")
-@Tag("realtime")
 class OtherClusterTest {
   private static final byte[] NOTHING = {};
 

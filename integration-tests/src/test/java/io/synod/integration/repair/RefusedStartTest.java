@@ -23,7 +23,6 @@ import redis.clients.jedis.Jedis;
  * report the reason, and no file is changed.
  */
 @Tag("slow")
-@Tag("realtime")
 class RefusedStartTest {
   @TempDir
   private static Path directory;

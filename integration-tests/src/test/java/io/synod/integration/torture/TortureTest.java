@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code synod torture}: Synod has no finding, and a cluster that is broken on purpose has. */
-@Tag("realtime")
 class TortureTest {
   private static final String APPLY = "result = machine.apply(context, command);";
   /** A busy machine causes no finding. */

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes with several releases of a typed application. */
 @Tag("slow")
-@Tag("realtime")
 class TypedReleasesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Types<Desks> FIRST = release(Enter.class);

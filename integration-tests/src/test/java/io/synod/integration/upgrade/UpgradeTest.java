@@ -26,7 +26,6 @@ import redis.clients.jedis.Jedis;
 
 /** A cluster of an earlier release gets this one, node by node and under load. */
 @Tag("slow")
-@Tag("realtime")
 class UpgradeTest {
   /** The first release that must work together with all later ones. */
   private static final String FIRST = "a8a64b76";

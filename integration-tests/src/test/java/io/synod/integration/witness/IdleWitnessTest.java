@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes and a bucket, in one process. */
 @Tag("slow")
-@Tag("realtime")
 class IdleWitnessTest {
   private static final int COMMANDS = 100;
   private static final int ATTEMPTS = 5;

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/witness.md says about failures, with two nodes and a bucket in one process. */
 @Tag("slow")
-@Tag("realtime")
 class WitnessFailuresTest {
   /** A busy machine needs much time for the first request to the bucket. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every kind of passive acceptor can be the witness of two nodes, also after both have failed. */
 @Tag("slow")
-@Tag("realtime")
 class WitnessKindsTest {
   private static final int COMMANDS = 20;
 

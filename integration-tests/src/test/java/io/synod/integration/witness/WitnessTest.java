@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes and a bucket: the cluster survives the failure of either process. */
 @Tag("slow")
-@Tag("realtime")
 class WitnessTest {
   private static final int CLIENTS = 2;
   private static final int SOME = 20;

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes and a holder in processes of their own. */
 @Tag("slow")
-@Tag("realtime")
 class KilledHoldersTest {
   private static final Counters.Value VALUE = new Counters.Value("a");
   /** Longer than the start of a cluster, from which on it is counted again. */

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 @Tag("slow")
 class LeaseRolesTest {
   private static final Counters.Value VALUE = new Counters.Value("a");

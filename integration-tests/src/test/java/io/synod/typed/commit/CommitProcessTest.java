@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two separate clusters and a client, each in a process. */
 @Tag("slow")
-@Tag("realtime")
 class CommitProcessTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 

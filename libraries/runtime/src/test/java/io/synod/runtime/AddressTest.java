@@ -6,11 +6,9 @@ import io.synod.api.transport.TransportException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 class AddressTest {
   @TempDir Path directory;
 

@@ -35,11 +35,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bindings without effect are refused; those of earlier releases keep their meaning. */
-@Tag("realtime")
 class BindingsTest extends OwnNodes {
   private static final Map<String, String> WRAPPER = Map.of("synod.storage", "wrapper");
 

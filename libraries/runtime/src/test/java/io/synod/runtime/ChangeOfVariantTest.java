@@ -7,11 +7,9 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.ChangePlan;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.node.Node;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@link Change.Variant} at a running node. */
-@Tag("realtime")
 class ChangeOfVariantTest extends OwnNodes {
   private static ChangeOutcome change(Node node, String name) throws Exception {
     return node.membership().change(new Change.Variant(name), step -> { })

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** The messages that a client receives from a node. */
 @Tag("slow")
-@Tag("realtime")
 class ClientsTest {
   private final CountingMachine machine = new CountingMachine() {
     @Override

@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** While an operator changes a limit node by node, the nodes have different limits. */
-@Tag("realtime")
 class DifferentLimitsTest {
   private static final int MB = 1 << 20;
 

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes, hosts and copies ask their storage for the fsyncs on which they rely. */
-@Tag("realtime")
 class ForcedRecordsTest {
   private final WatchedStorage storage = new WatchedStorage();
 

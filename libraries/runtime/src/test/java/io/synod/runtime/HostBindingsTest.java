@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** The bindings and observers of an application reach the replicas of a host. */
 @Tag("slow")
-@Tag("realtime")
 class HostBindingsTest {
   private static final List<String> VARIANTS =
       List.of("multi-paxos", "unstable-processes", "vertical-paxos");

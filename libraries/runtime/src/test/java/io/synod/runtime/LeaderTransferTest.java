@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 class LeaderTransferTest {
   @Test
   void aNodeThatIsNoMemberIsRefusedAsSuch() throws Exception {

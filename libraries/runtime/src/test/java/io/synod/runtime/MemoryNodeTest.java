@@ -18,12 +18,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes of atomic registers, over the local transport and real files. */
-@Tag("realtime")
 class MemoryNodeTest {
   private static final int SECONDS = 20;
 

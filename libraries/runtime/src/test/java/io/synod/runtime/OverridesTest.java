@@ -47,11 +47,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The plugins of an application take the place of the configured ones. */
-@Tag("realtime")
 class OverridesTest extends OwnNodes {
   private static final List<Slot> SLOTS =
       Arrays.stream(Slot.values()).filter(Slot::isChosen).toList();

@@ -23,13 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** New clusters from a backup or from a survivor, with real files. */
-@Tag("realtime")
 @Timeout(120)
 class RestoreTest {
   @TempDir Path directory;

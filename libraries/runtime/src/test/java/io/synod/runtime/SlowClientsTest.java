@@ -21,11 +21,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that do not read their answers neither fill the heap nor block others. */
-@Tag("realtime")
 class SlowClientsTest {
   private static final int RESULT = 100_000;
   /** Of 4 MB for the queue, 2 MB are for clients, and a quarter of that for one. */

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Clients get no more of a host's heap by spreading their requests over groups. */
 @Tag("slow")
-@Tag("realtime")
 class SlowGroupClientsTest {
   private static final int GROUPS = 12;
   private static final int RESULT = 100_000;

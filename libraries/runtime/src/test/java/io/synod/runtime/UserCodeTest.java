@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Errors in user code do not stop a node, except those in apply and restore. */
-@Tag("realtime")
 class UserCodeTest {
   private static final SnapshotContent GOOD = null;
 

@@ -9,12 +9,10 @@ import io.synod.api.replication.StateComparison;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 @Timeout(60)
 class VerifyTest {
   @TempDir Path directory;

@@ -26,7 +26,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Tag("slow")
-@Tag("realtime")
 class HostInSpringTest {
   private static final String HOSTS = "h1@127.0.0.1:11,h2@127.0.0.1:12,h3@127.0.0.1:13";
 

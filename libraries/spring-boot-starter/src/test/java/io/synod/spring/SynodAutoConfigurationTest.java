@@ -36,7 +36,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 
 @Tag("slow")
-@Tag("realtime")
 class SynodAutoConfigurationTest {
   @TempDir
   private Path directory;

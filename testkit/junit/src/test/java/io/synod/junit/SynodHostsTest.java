@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real hosts, and which version of an application their groups run. */
 @Tag("slow")
-@Tag("realtime")
 class SynodHostsTest {
   private static final Types<Visits> ONE =
       Types.of(1, Visits.class).add(2, Visit.class).add(3, Active.class);

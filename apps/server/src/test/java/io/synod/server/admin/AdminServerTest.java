@@ -20,11 +20,9 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 class AdminServerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

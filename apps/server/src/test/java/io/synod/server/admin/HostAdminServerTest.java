@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The admin port of a host, and the commands at it, without real hosts. */
 @Tag("slow")
-@Tag("realtime")
 class HostAdminServerTest {
   private static final String DRAIN = "{\"kind\":\"drain\",\"host\":\"h2\"}";
   private static final String[] BYTES = {"Content-Type", "application/octet-stream"};

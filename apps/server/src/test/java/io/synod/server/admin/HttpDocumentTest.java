@@ -22,11 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The parts of docs/http.md that are not generated agree with what the port answers. */
-@Tag("realtime")
 class HttpDocumentTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Pattern NAME = Pattern.compile("`(\\w+)`");

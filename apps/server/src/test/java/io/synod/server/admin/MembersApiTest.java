@@ -31,13 +31,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("realtime")
 class MembersApiTest {
   private static final Duration STALL = Duration.ofMillis(300);
   private static final String REMOVE = "{\"kind\":\"remove\",\"id\":\"n1\"}";

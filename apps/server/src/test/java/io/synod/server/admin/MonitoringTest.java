@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /metrics}, and the files in {@code apps/packaging/} and the page that use it. */
 @Tag("slow")
-@Tag("realtime")
 class MonitoringTest {
   private static final Pattern METRIC = Pattern.compile("\\b(?:synod|jvm)_[a-z_]+\\b");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");

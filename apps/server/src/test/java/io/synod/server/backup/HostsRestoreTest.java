@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code synod backup} and {@code synod restore} at real hosts. */
 @Tag("slow")
-@Tag("realtime")
 class HostsRestoreTest {
   private static final int KEYS = 40;
   private static final String WAITING = "synod.kv.restore = true";

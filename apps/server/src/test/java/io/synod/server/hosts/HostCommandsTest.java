@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands at real hosts with certificates. */
 @Tag("slow")
-@Tag("realtime")
 class HostCommandsTest {
   @TempDir
   private Path directory;

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and swaps of a single node, at real hosts. */
 @Tag("slow")
-@Tag("realtime")
 class NodeCommandsAtHostsTest {
   @TempDir
   private Path directory;

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who can connect to a node that has a certificate. */
 @Tag("slow")
-@Tag("realtime")
 class CertificateCheckTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
 

@@ -24,12 +24,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a node reaches its master. The test is in this module because it needs a Redis port. */
-@Tag("realtime")
 class MasterServersTest {
   private static final MasterKey KEY = new MasterKey("k");
   private static final MasterValues ONE = new MasterValues(new byte[] {1}, new byte[] {2});

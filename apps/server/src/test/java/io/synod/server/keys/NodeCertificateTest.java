@@ -29,12 +29,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded node with a certificate, and the clients of its own port. Its peer never runs. */
-@Tag("realtime")
 class NodeCertificateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 class SecureDiskServerTest {
   @TempDir
   private Path keys;

@@ -50,7 +50,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The Redis port and the admin port of a node that other machines can reach. */
 @Tag("slow")
-@Tag("realtime")
 class SecurePortsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final PeerAddress EVERYWHERE = new PeerAddress("0.0.0.0", 0);

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, clients and nodes communicate as without it. */
 @Tag("slow")
-@Tag("realtime")
 class TlsClientTransportTest extends ClientTransportContract {
   @TempDir
   private static Path keys;

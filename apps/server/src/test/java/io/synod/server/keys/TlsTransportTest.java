@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, the transport has the same properties as without it. */
 @Tag("slow")
-@Tag("realtime")
 class TlsTransportTest extends FramedTransportContract {
   @TempDir
   private static Path keys;

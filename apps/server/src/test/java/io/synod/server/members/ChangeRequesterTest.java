@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class ChangeRequesterTest {
   @Test
   void showsWhatTheChangeWaitsForUntilItIsActive() throws IOException {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that begins with one host. */
 @Tag("slow")
-@Tag("realtime")
 class GrowingClusterTest {
 
   @Test

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a web page can make a browser send to the port. */
-@Tag("realtime")
 class HttpOnRespPortTest {
   private static final String HEADERS = "Host: 127.0.0.1:6371\r\nUser-Agent: Mozilla/5.0\r\n"
       + "Accept: */*\r\nContent-Type: text/plain;charset=UTF-8\r\n\r\n";

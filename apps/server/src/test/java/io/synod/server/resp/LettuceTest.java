@@ -13,11 +13,9 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.protocol.ProtocolVersion;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("realtime")
 class LettuceTest {
   private static final String UNLOCK = "if redis.call(\"get\", KEYS[1]) == ARGV[1]"
       + " then return redis.call(\"del\", KEYS[1]) else return 0 end";

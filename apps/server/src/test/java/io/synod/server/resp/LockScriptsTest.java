@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** EVAL, EVALSHA and SCRIPT over the Redis port. */
-@Tag("realtime")
 class LockScriptsTest {
   private static final String RELEASE = "if redis.call('get', KEYS[1]) == ARGV[1] then"
       + " return redis.call('del', KEYS[1]) else return 0 end";

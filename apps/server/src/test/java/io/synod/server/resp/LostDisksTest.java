@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three hosts return with empty directories. */
 @Tag("slow")
-@Tag("realtime")
 class LostDisksTest {
   private static final Map<String, String> KEYS =
       Map.of("synod.kv.shards", "1", "synod.kv.shard-variant", "multi-paxos");

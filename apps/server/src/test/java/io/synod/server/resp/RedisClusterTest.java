@@ -54,7 +54,6 @@ import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** One cluster for all tests. Those that change it come last. */
 @Tag("slow")
-@Tag("realtime")
 @Execution(ExecutionMode.SAME_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RedisClusterTest {

@@ -12,10 +12,8 @@ import java.io.IOException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class RespCommandsTest {
   private RespFixture fixture;
   private RespFixture.Raw client;

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory that clients can occupy. */
-@Tag("realtime")
 class RespMemoryTest {
   private static final int LIMIT = 4 << 20;
   private static final int VALUE = 1_000_000;

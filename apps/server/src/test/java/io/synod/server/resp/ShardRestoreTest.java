@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One host whose last shard is deleted after a backup. */
 @Tag("slow")
-@Tag("realtime")
 class ShardRestoreTest {
   private static final int LAST = HostsFixture.SHARDS.count() - 1;
   private static final String SHARD = Shards.name(LAST);

@@ -28,11 +28,9 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The port of the host h1, with two shards of which the test decides where they are. */
-@Tag("realtime")
 class ShardRoutingTest {
   private static final NodeId H1 = NodeId.of("h1");
   private static final NodeId H2 = NodeId.of("h2");

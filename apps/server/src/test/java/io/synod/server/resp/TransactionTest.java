@@ -12,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** MULTI with commands of the connection, and with roles. The replies are those of Redis. */
-@Tag("realtime")
 class TransactionTest {
   private static final String SCRIPT = "if redis.call('get', KEYS[1]) == ARGV[1] then"
       + " return redis.call('del', KEYS[1]) else return 0 end";

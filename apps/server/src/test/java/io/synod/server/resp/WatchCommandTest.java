@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** WATCH over the Redis port. */
-@Tag("realtime")
 class WatchCommandTest {
   private RespFixture fixture;
   private RespFixture.Raw client;

@@ -23,7 +23,6 @@ import picocli.CommandLine;
  * ComparisonTest the other systems.
  */
 @Tag("slow")
-@Tag("realtime")
 class BenchCommandTest {
   @TempDir
   private Path directory;

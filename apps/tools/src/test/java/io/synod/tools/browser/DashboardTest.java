@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard at the admin port, in a real browser, for real nodes. */
 @EnabledIf("browserIsThere")
-@Tag("realtime")
 @Tag("slow")
 class DashboardTest {
   @TempDir static Path directory;

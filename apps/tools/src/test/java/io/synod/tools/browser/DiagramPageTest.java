@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page works in a real browser. */
 @EnabledIf("browserIsThere")
-@Tag("realtime")
 @Tag("slow")
 class DiagramPageTest {
   @TempDir static Path directory;

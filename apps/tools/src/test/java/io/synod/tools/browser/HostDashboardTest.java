@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The dashboard of a host in a real browser, for 10,000 invented groups. */
 @EnabledIf("browserIsThere")
 @Tag("slow")
-@Tag("realtime")
 class HostDashboardTest {
   private static final int HOSTS = 5;
   private static final String MARKUP = "<b>text</b>";

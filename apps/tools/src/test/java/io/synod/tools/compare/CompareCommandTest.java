@@ -18,7 +18,6 @@ class CompareCommandTest {
   private Path directory;
 
   @Tag("slow")
-  @Tag("realtime")
   @Test
   void aVariantIsMeasuredWithFailuresAndDrawn() throws Exception {
     StringWriter out = new StringWriter();

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The demo passes with a correct system and reports the errors of a faulty one. */
-@Tag("realtime")
 class DemoCommandTest {
   private static final NodeStarter GOOD = new SynodStarter();
 

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("slow")
-@Tag("realtime")
 class FiguresCommandTest {
   @TempDir
   private Path directory;

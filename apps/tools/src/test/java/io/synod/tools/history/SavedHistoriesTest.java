@@ -59,7 +59,6 @@ class SavedHistoriesTest {
   }
 
   @Tag("slow")
-  @Tag("realtime")
   @ParameterizedTest
   @ValueSource(ints = {1, 2_000})
   void manyOpenOperationsDoNotExhaustTheHeap(int length) throws Exception {

@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bandwidth of the proxies. A slow machine only makes the times longer. */
-@Tag("realtime")
 class ProxyNetworkTest {
   private static final int BYTES = 20_000;
   private static final int PATIENCE_MILLIS = 20_000;

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The playground with a variant file, without a browser. */
 @Tag("slow")
-@Tag("realtime")
 class OwnVariantPlayTest {
   private final HttpClient client = HttpClient.newHttpClient();
   @TempDir

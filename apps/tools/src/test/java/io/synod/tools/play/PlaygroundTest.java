@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The playground in a real browser, with real nodes. */
 @EnabledIf("browserIsThere")
 @Tag("slow")
-@Tag("realtime")
 class PlaygroundTest {
   @TempDir static Path directory;
   private static Playground playground;

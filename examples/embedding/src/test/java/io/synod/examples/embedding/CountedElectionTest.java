@@ -12,11 +12,9 @@ import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.LongAdder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 class CountedElectionTest {
   @TempDir Path directory;
 

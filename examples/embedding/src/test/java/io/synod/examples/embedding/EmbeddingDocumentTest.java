@@ -10,12 +10,10 @@ import io.synod.junit.SynodCluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What docs/embedding.md shows works. */
-@Tag("realtime")
 class EmbeddingDocumentTest {
   @RegisterExtension
   static final SynodCluster CLUSTER = SynodCluster.of(Counter::new);

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("slow")
-@Tag("realtime")
 class InventoryClusterTest {
   @RegisterExtension
   static final SynodCluster CLUSTER = SynodCluster.of(() ->

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +32,6 @@ class ReadmeTest {
     CompiledExamples.assertAllOf(Path.of("../../README.md"));
   }
 
-  @Tag("realtime")
   @Test
   void theExampleCountsAVisit(@TempDir Path directory) throws Exception {
     Path file = Files.write(directory.resolve("n1.properties"), List.of("synod.node = n1",

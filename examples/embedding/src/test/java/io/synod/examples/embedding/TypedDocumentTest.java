@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/typed.md shows works. */
-@Tag("realtime")
 class TypedDocumentTest {
   private static final Path DOCUMENT = Path.of("../../docs/typed.md");
 

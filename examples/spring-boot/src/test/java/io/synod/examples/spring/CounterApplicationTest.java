@@ -18,7 +18,6 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 @Tag("slow")
-@Tag("realtime")
 class CounterApplicationTest {
   private final HttpClient http = HttpClient.newHttpClient();
   @TempDir

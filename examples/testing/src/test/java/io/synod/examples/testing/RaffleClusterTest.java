@@ -6,11 +6,9 @@ import io.synod.api.replication.Outcome;
 import io.synod.junit.SynodCluster;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("realtime")
 class RaffleClusterTest {
   @RegisterExtension
   static final SynodCluster CLUSTER = SynodCluster.of(Raffle::new);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 class TourTest {
   private final List<String> lines = new ArrayList<>();
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("slow")
-@Tag("realtime")
 class WalletHostsTest {
   private static final List<String> ACCOUNTS =
       IntStream.range(0, 12).mapToObj(number -> "account-" + number).toList();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 
 @Tag("slow")
-@Tag("realtime")
 class WalletServiceTest {
   private final HttpClient http = HttpClient.newHttpClient();
   private String port;

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The test's thread is the loop, and a list is its queue. */
 @Tag("slow")
-@Tag("realtime")
 class PassiveAcceptorThreadsTest implements MessageHandler {
   private final List<Runnable> queue = new CopyOnWriteArrayList<>();
   private final List<Message> handled = new ArrayList<>();

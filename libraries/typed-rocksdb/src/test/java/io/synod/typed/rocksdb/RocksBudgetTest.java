@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +45,6 @@ class RocksBudgetTest {
   }
 
   @Test
-  @Tag("realtime")
   void anIdleDatabaseIsFlushedWhenOthersNeedItsMemory() throws IOException {
     write(open("idle"), 150);
     write(open("busy"), 100);

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,7 +81,6 @@ class ForcedFilesTest {
   }
 
   @Test
-  @Tag("realtime")
   void aNewDiskOfAServerStaysWithItsPromise() throws IOException {
     Ballot ballot = new Ballot(1, USE.process(), 0);
     List<DurableRecord> promise = List.of(new DurableRecord.Promised(ballot));

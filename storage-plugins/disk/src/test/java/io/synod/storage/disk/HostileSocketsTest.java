@@ -30,12 +30,10 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Invalid requests, and a server that does not answer. */
-@Tag("realtime")
 class HostileSocketsTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Plugins.PassiveClient USE =

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A disk server killed without warning while it is written to. */
 @Tag("slow")
-@Tag("realtime")
 class KilledServerTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final int STEPS_BEFORE = 25;

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Shared storage under a lease that hangs, is damaged or has other settings. */
 @Tag("slow")
-@Tag("realtime")
 class LeasedFaultsTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");

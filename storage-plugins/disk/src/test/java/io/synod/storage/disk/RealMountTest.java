@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A mounted file system that is really full or read-only; needs the right to mount. */
 @Tag("slow")
-@Tag("realtime")
 class RealMountTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("realtime")
 class SharedStorageProcessTest extends PassiveAcceptorStoreContract {
   @TempDir
   Path directory;

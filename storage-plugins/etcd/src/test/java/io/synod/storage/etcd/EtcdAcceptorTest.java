@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 
 /** An acceptor in a real etcd. */
 @Tag("slow")
-@Tag("realtime")
 class EtcdAcceptorTest extends PassiveAcceptorStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static EtcdServer server;

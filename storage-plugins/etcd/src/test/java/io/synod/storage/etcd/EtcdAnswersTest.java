@@ -16,12 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ways in which releases of etcd refuse a token. */
-@Tag("realtime")
 class EtcdAnswersTest {
   @ParameterizedTest
   @ValueSource(ints = {400, 401, 500})

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Keys in a real etcd. */
 @Tag("slow")
-@Tag("realtime")
 class EtcdStoreTest extends ConditionalStoreContract {
   private static final String CLOSED = "http://127.0.0.1:" + FreePorts.one();
   private static final AtomicInteger TESTS = new AtomicInteger();

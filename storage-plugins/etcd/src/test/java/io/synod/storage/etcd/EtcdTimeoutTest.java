@@ -9,11 +9,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.testkit.servers.StallingServer;
 import java.net.URI;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("realtime")
 class EtcdTimeoutTest {
   @Test
   @Timeout(60)

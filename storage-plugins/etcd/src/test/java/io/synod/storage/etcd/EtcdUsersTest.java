@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real etcd with users. The contract runs with a client certificate that has a common name. */
 @Tag("slow")
-@Tag("realtime")
 class EtcdUsersTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static final String PASSWORD = "secret";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process killed without warning while it appends. */
 @Tag("slow")
-@Tag("realtime")
 class CrashTest {
   @TempDir
   Path directory;

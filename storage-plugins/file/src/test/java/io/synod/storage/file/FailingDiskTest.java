@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A full disk and failing forces. */
-@Tag("realtime")
 class FailingDiskTest {
   @TempDir
   Path directory;

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL behind a pooler, whose defaults are not what an acceptor needs. */
 @Tag("slow")
-@Tag("realtime")
 class PgBouncerTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final int SESSIONS = 3;

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.TestInstance;
 
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("realtime")
 class PostgresStoreTest extends JdbcStoreContract {
   private PostgresServer server;
   private String address;

@@ -20,12 +20,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Answers that a real API server gives only under load, or that a proxy gives in its place. */
-@Tag("realtime")
 class KubernetesAnswersTest {
   private static final String BUSY = "Too many requests, please try again later.\n";
   private static final Answer CREATED =

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ConfigMaps of a real API server. */
 @Tag("slow")
-@Tag("realtime")
 class KubernetesStoreTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   @TempDir

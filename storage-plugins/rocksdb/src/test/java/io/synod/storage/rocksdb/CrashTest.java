@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A process that is killed, or runs out of space, while it appends. */
 @Tag("slow")
-@Tag("realtime")
 class CrashTest {
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
   private static final long LIMIT = 500_000;

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acceptor in a bucket of a real server. */
 @Tag("slow")
-@Tag("realtime")
 class S3AcceptorTest extends PassiveAcceptorStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static S3Server server;

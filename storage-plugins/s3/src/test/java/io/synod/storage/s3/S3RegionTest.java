@@ -14,12 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The region in the signature of requests to another service than Amazon S3. */
-@Tag("realtime")
 class S3RegionTest {
   /** The client reads this property and {@code AWS_REGION} in one step. */
   private static final String ENVIRONMENT = "aws.region";

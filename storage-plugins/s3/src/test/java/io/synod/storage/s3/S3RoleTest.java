@@ -15,7 +15,6 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
 
 /** Some standard places of credentials need a further module of the client at run time. */
 @Tag("slow")
-@Tag("realtime")
 class S3RoleTest {
   private static final String ENDPOINT = "aws.endpointUrlSts";
   private static final String REGION = "aws.region";

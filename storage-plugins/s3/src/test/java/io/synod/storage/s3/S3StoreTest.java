@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Objects at a real server. */
 @Tag("slow")
-@Tag("realtime")
 class S3StoreTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static S3Server server;

@@ -12,11 +12,9 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A slow machine only makes the times longer. */
-@Tag("realtime")
 class TcpProxyTest {
   private static final int PATIENCE_MILLIS = 10_000;
 

@@ -14,10 +14,8 @@ import io.synod.codec.KryoCodec;
 import io.synod.testkit.contracts.ClientTransportContract;
 import java.util.ServiceLoader;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class LocalClientTransportTest extends ClientTransportContract {
   @Override
   protected Plugins.TransportPlugin plugin() {

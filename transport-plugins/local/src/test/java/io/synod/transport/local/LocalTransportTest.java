@@ -3,9 +3,7 @@ package io.synod.transport.local;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.testkit.contracts.TransportContract;
-import org.junit.jupiter.api.Tag;
 
-@Tag("realtime")
 class LocalTransportTest extends TransportContract {
   @Override
   protected Plugins.TransportPlugin plugin() {

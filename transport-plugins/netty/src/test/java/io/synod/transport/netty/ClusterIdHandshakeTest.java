@@ -22,11 +22,9 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node n1 of the cluster with the id 1 is called by nodes with the name of its peer n2. */
-@Tag("realtime")
 class ClusterIdHandshakeTest {
   private final List<Message> received = new CopyOnWriteArrayList<>();
   private final Transport n1 = new NettyTransportPlugin().node(

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections of other programs are closed with one log line and do not affect others. */
-@Tag("realtime")
 class HostileConnectionsTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
   private static final NodeId RAW = NodeId.of("raw");

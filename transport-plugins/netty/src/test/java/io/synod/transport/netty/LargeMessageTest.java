@@ -15,11 +15,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What happens while a message needs a long time. */
-@Tag("realtime")
 class LargeMessageTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
   private static final NodeId SLOW = NodeId.of("slow");

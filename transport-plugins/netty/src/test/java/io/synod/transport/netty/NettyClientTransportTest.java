@@ -31,10 +31,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class NettyClientTransportTest extends ClientTransportContract {
   private static final int SMALL = 8 << 10;
 

@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class NettyTransportTest extends FramedTransportContract {
   @Override
   protected Plugins.TransportPlugin plugin() {

@@ -23,11 +23,9 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node n1 of cluster c is called by its peer n2, which runs another release. */
-@Tag("realtime")
 class OtherReleaseTest {
   private static final NodeId N2 = NodeId.of("n2");
   private static final String OF_A82F4A2 =

@@ -13,11 +13,9 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node n1 is called twice by its peer n2, which sends what every release sends. */
-@Tag("realtime")
 class SecondConnectionTest {
   private static final NodeId N2 = NodeId.of("n2");
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that are unknown, incomplete, or left by a killed process. */
-@Tag("realtime")
 class DamagedFilesTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
 

@@ -22,12 +22,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a restart of reader and writer, old messages of a ring are not read. */
-@Tag("realtime")
 class EarlierRunTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
   private static final NodeId N3 = NodeId.of("n3");

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.plugin.Settings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class MissingFlagTest {
   /** Fails with what a node would say about its configuration. */
   static final class Application {

@@ -4,10 +4,8 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.testkit.contracts.ClientTransportContract;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("realtime")
 class ShmClientTransportTest extends ClientTransportContract {
   @TempDir
   Path directory;

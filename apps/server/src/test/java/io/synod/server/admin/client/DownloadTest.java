@@ -12,12 +12,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A download ends although the connection stays open. */
-@Tag("realtime")
 @Timeout(60)
 class DownloadTest {
   private static final Duration SILENCE = Duration.ofMillis(600);

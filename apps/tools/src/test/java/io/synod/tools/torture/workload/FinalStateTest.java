@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison of replicas, with two clusters that should have been one. */
-@Tag("realtime")
 class FinalStateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

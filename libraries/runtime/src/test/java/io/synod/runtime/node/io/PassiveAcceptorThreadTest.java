@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Test;
 
 /** One thread for each passive acceptor, which is closed with the node. */
 @Tag("slow")
-@Tag("realtime")
 class PassiveAcceptorThreadTest {
   private static final Incarnation STORE = new Incarnation(7);
   private static final Member D1 = Member.initial("d1", "h:1");

@@ -16,10 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class EventLoopTest {
   private final LoopTimers timers = new LoopTimers(new SystemClock());
   private final EventLoop loop = new EventLoop("loop-under-test", timers, 0);

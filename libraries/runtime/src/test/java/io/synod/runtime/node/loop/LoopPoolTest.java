@@ -12,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("realtime")
 class LoopPoolTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
