@@ -207,8 +207,9 @@
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
     <!-- A module that mocks sets this to -javaagent:<path of mockito-core>: JDK 25 warns when an agent attaches itself. -->
     <test.agent/>
-    <!-- The tests of a module share one JVM. Modules with many real clusters use test.forks.waiting instead. -->
+    <!-- The tests of a module share one JVM. Outside the quick build, those with long tests use the next two numbers. -->
     <test.forks>1</test.forks>
+    <test.forks.long>1</test.forks.long>
     <test.forks.waiting>1</test.forks.waiting>
     <!-- Most test processes run for seconds: the JVM's optimizing compiler would use more time than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.compiler>
@@ -671,6 +672,7 @@
       <id>all</id>
       <properties>
         <test.excluded>exhaustive | faults</test.excluded>
+        <test.forks.long>2</test.forks.long>
         <test.forks.waiting>3</test.forks.waiting>
         <test.limit>4200</test.limit>
         <test.verifier/>

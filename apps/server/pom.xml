@@ -14,7 +14,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <!-- Its tests mostly wait. -->
-    <test.forks>${test.forks.waiting}</test.forks>
+    <test.forks>${test.forks.long}</test.forks>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>

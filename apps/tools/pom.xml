@@ -15,6 +15,7 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
+    <test.forks>${test.forks.long}</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-server</artifactId></dependency>

@@ -13,6 +13,7 @@
   <name>Synod testkit: simulator and oracles</name>
   <properties>
     <module.name>io.synod.simulator</module.name>
+    <test.forks>${test.forks.long}</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

@@ -152,7 +152,7 @@ class AuthorityTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void agreementHoldsWhenOneLeaderLeavesTheMasterAndAnotherStays() {
     assertThat(withRival(leaveOrStay())).isGreaterThan(1000);
@@ -160,7 +160,7 @@ class AuthorityTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWhenARivalTakesOverAtAnyStep() {
     assertThat(withRival(enterAndLeave())).isGreaterThan(5000);
     assertThat(happened).contains("n1 decides in era 2", "n2 decides in era 0",
@@ -168,14 +168,14 @@ class AuthorityTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWhenTheLeaderCrashesAtAnyStep() {
     assertThat(withCrash(enterAndLeave())).isGreaterThan(1000);
     assertThat(happened).contains("n1 decides in era 2");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWithACrashAndARivalWhileTheClusterLeaves() {
     assertThat(withRival(leaveOrStay().<ChangingNode>call(1, "crash", ChangingNode::crashAndLead)))
         .isGreaterThan(5000);
@@ -183,21 +183,21 @@ class AuthorityTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWhenTheClusterEntersAgain() {
     assertThat(withRival(leaveAndEnter())).isGreaterThan(50_000);
     assertThat(happened).contains("n1 decides in era 3", "n2 decides in era 2");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void aLeaderThatDoesNotRegisterForAnEraInTheVotesIsFound() {
     sources = Unregistered::new;
     assertThatThrownBy(() -> withRival(enterAndLeave())).hasMessageContaining("agreement");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void aKeyThatIsOpenedWithoutTheHighestBallotIsFound() {
     whenOpened = state -> new MasterState(Ballot.BOTTOM, state.eras());
     assertThatThrownBy(() -> withRival(enterAndLeave())).hasMessageContaining("agreement");

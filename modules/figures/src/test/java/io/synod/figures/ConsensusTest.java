@@ -63,13 +63,13 @@ class ConsensusTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void figure6KeepsThePropertiesWithThreeProposers() {
     all(proposers(explorer(3, ConsensusTest::figures6And5), 1, 2, 3));
   }
 
   /** Process 3 proposes alone in a round above all others, while process 1 is down. */
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void figure6DecidesWhenOneProcessProposesAlone() {
     all(proposers(explorer(3, ConsensusTest::figures6And5), 1, 2).then(live -> {
@@ -131,7 +131,7 @@ class ConsensusTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void figure21KeepsThePropertiesWithTwoRivalsWhenThatRoundIsLeftOut() {
     Explorer explorer = fastpropose()
         .<Client>call(1, "propose(7, a)", client -> client.propose(7, "a"))

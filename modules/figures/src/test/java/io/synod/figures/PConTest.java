@@ -89,7 +89,7 @@ class PConTest {
     return first;
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void invariantsHoldInEveryState() {
     assertThat(explore(begun(SMALL), PConInvariants::violated)).isEmpty();
@@ -97,7 +97,7 @@ class PConTest {
   }
 
   /** The first leaves, and its ballots may still be going on. */
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void invariantsHoldWhenAnAcceptorLeaves() {
     PConModel change = new PConModel(2, 3, List.of(ABC, ABC, acceptors(1, 2)));
@@ -113,7 +113,7 @@ class PConTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void invariantsHoldWhenOneOfThreeAcceptorsIsReplaced() {
     PConModel change = new PConModel(2, 4, List.of(ABC, ABC, acceptors(1, 2, 3)));
     assertThat(explore(begun(change), PConInvariants::violated)).isEmpty();

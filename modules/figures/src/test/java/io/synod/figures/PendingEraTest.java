@@ -196,7 +196,7 @@ class PendingEraTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWhenTheLeaderContinuesWithoutTheFailedAcceptor() {
     away.add(ProductionNode.id(2));
 
@@ -205,14 +205,14 @@ class PendingEraTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void agreementHoldsWhenTheAcceptorThatWasBehindContinuesAlone() {
     assertThat(explore(ONLY_N2, Rule.PRODUCTION)).isGreaterThan(100_000);
     assertThat(happened).contains("replaced", "n2 opens era 2");
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void aLeaderThatDoesNotWaitForThePrefixIsFound() {
     away.add(ProductionNode.id(2));
 

@@ -88,7 +88,7 @@ class ProductionTest {
     return message instanceof Reply && !(message instanceof Promise) ? null : message;
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void invariantsHoldInEveryStateOfTwoBallots() {
     assertThat(explorer(THREE, List.of(A, B), ProductionTest::promises)
@@ -98,7 +98,7 @@ class ProductionTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void invariantsHoldInEveryStateOfThreeBallots() {
     assertThat(explorer(THREE, List.of(A, B), ProductionTest::promises)
         .<ProductionNode>call(1, "lead and propose a", node -> node.lead(A))
@@ -139,7 +139,7 @@ class ProductionTest {
         .<ProductionNode>call(2, "lead and propose b", node -> node.lead(B));
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void invariantsHoldInEveryStateWhenAllAcceptorsAreReplaced() {
     assertThat(change(List.of(N1), List.of(store(N2), store(N3))).explore()).isGreaterThan(500);
@@ -150,7 +150,7 @@ class ProductionTest {
     assertThat(votes).anyMatch(vote -> vote.acc() == 2);
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void invariantsHoldInEveryStateWhenOneAcceptorIsReplaced() {
     assertThat(change(List.of(N1, N2), List.of(N2, store(N3))).explore()).isGreaterThan(1_000);
@@ -159,7 +159,7 @@ class ProductionTest {
 
   /** Three ballots: those of n1 before and after the change, and that of n2. */
   @Test
-  @Tag("slow")
+  @Tag("exhaustive")
   void invariantsHoldInEveryStateWhenOneOfThreeAcceptorsIsReplaced() {
     processes = 4;
     Member n4 = store(Member.initial("n4", "h:4"));

@@ -71,7 +71,7 @@ class RegisterTest {
     all(writerAndReader(explorer(3, Figure05Register::new)));
   }
 
-  @Tag("slow")
+  @Tag("exhaustive")
   @Test
   void figure5KeepsThePropertiesWithTwoWriters() {
     all(writers(explorer(3, Figure05Register::new)));
