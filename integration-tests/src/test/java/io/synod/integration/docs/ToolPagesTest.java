@@ -33,9 +33,9 @@ class ToolPagesTest extends PageTest {
     shell.run(Section.DIAGRAM.commands(SHORT_RUN));
     assertThat(directory.resolve("run.html")).isNotEmptyFile();
     assertThat(shell.run(Section.TRACE.commands(SHORT_RUN))).containsPattern("(?m)^[\\d.]+ n\\d ");
-    assertThat(shell.run(Section.SABOTAGE.commands("votes-forgotten", "$0; test \\$? = 1",
-        "1-200", "1-1 --sim-seconds 1; test \\$? -le 1")))
-        .containsPattern("vote-before-force.* multi-paxos .*DurableBeforeAnswer");
+    // MutantTableTest runs --sabotage all.
+    shell.run(Section.SABOTAGE.commands("votes-forgotten", "$0 --shrink-runs 0; test \\$? = 1",
+        "\\n.* --sabotage all .*", ""));
   }
 
   @Test
