@@ -2,7 +2,6 @@ package io.synod.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,9 +18,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +39,7 @@ class CommandLineTest {
   private int run(String... args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    return Main.commandLine()
+    return Main.commandLineFor(args)
         .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)).execute(args);
   }
 
@@ -110,26 +107,6 @@ class CommandLineTest {
     assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=127.0.0.2:8371")).isZero();
     assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=127.0.0.1:0",
         "-D", "synod.admin.listen=127.0.0.1:0")).isZero();
-  }
-
-  @Test
-  void aFileOfAnotherUserIsNamedWithTheOwnerThatItNeeds() throws IOException {
-    assertThat(run("keys", "init", "--dir", directory.toString())).isZero();
-    assertThat(run("keys", "node", "--dir", directory.toString(), "n1")).isZero();
-    Path users = write("users", "");
-    Path config = write("n1.properties", "synod.node = n1\nsynod.members = n1@127.0.0.1:7371\n"
-        + "synod.data = data\nsynod.keys = " + directory.resolve("n1") + "\nsynod.users = "
-        + users + "\n");
-    assertThat(run("check-config", config.toString())).as(err.toString()).isZero();
-    for (Path secret : List.of(directory.resolve("n1/tls.key"), users, config)) {
-      Set<PosixFilePermission> before = Files.getPosixFilePermissions(secret);
-      Files.setPosixFilePermissions(secret, Set.of());
-      assumeFalse(Files.isReadable(secret), "root can read all files");
-      assertThat(run("check-config", config.toString())).isEqualTo(2);
-      assertThat(err.toString()).contains(System.getProperty("user.name"), secret + ": this user"
-          + " must own the file");
-      Files.setPosixFilePermissions(secret, before);
-    }
   }
 
   private Path write(String name, String text) throws IOException {

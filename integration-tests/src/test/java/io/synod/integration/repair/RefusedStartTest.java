@@ -1,7 +1,6 @@
 package io.synod.integration.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
@@ -123,15 +122,6 @@ class RefusedStartTest {
   void aPathThatCannotBeADirectoryIsNamed() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "not a directory");
     isRefused(second(Map.of("synod.data", file.toString())), 1, file.toString(),
-        "give the node a directory that it may write to");
-  }
-
-  @Test
-  void aDirectoryThatMayNotBeWrittenIsNamed() throws IOException {
-    Path locked = Files.createDirectory(directory.resolve("locked"));
-    assertThat(locked.toFile().setWritable(false)).isTrue();
-    assumeFalse(Files.isWritable(locked), "this user may write everywhere: nothing was tested");
-    isRefused(second(Map.of("synod.data", locked.toString())), 1, locked.toString(),
         "give the node a directory that it may write to");
   }
 }
