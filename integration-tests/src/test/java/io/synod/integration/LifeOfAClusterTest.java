@@ -2,10 +2,11 @@ package io.synod.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
+import io.synod.integration.harness.ThisJvm;
 import io.synod.integration.harness.Waiting;
-import io.synod.server.Main;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ class LifeOfAClusterTest {
   }
 
   private static void synod(String... arguments) {
-    assertThat(Main.commandLine().execute(arguments)).as("synod %s", List.of(arguments)).isZero();
+    ChildProcess.Result result = ThisJvm.synod(arguments);
+    assertThat(result.exit()).as("%s", result).isZero();
   }
 }

@@ -7,6 +7,7 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ThisJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -172,8 +173,8 @@ class ServerClusterTest {
 
   /** As an operator does it; waits until all know. */
   private static void mode(String name) {
-    ChildProcess.Result result = ChildProcess.run(
-        directory, "members", "--server", cluster.admin(0), "--json", "mode", name);
+    ChildProcess.Result result = ThisJvm.synod(
+        "members", "--server", cluster.admin(0), "--json", "mode", name);
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     for (int i = 0; i < Cluster.SIZE; i++) {
       int node = i;

@@ -4,16 +4,15 @@ import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Examples;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
+import io.synod.integration.harness.ThisJvm;
 import io.synod.integration.packaging.PublishedArtifacts;
 import io.synod.integration.packaging.ThisBuild;
-import io.synod.server.Main;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -111,14 +110,12 @@ final class ReaderShell implements AutoCloseable {
         ? runInThisJvm(command.group(1)) : runInShell(line);
   }
 
-  /** A new JVM would take many times as long as the command. */
   private static String runInThisJvm(String arguments) {
-    StringWriter printed = new StringWriter();
-    PrintWriter out = new PrintWriter(printed);
-    int exit = Main.commandLine().setOut(out).setErr(out).execute(arguments.split(" +", -1));
-    assertThat(exit).as("%s: %s", arguments, printed).isZero();
-    assertThat(printed.toString()).doesNotContainPattern(REFUSED);
-    return printed.toString();
+    ChildProcess.Result result = ThisJvm.synod(arguments.split(" +", -1));
+    String printed = result.err() + result.out();
+    assertThat(result.exit()).as("%s: %s", arguments, printed).isZero();
+    assertThat(printed).doesNotContainPattern(REFUSED);
+    return printed;
   }
 
   private String runInShell(String line) {

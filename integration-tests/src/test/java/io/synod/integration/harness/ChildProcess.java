@@ -51,7 +51,7 @@ public final class ChildProcess implements AutoCloseable {
   /** The same with another release. */
   public static ChildProcess startRelease(Path directory, String classPath, String... arguments) {
     return new ChildProcess(ServerProcess.start(
-        directory, SharedClasses.command(classPath, List.of(), arguments), Map.of()));
+        directory, ServerProcess.command(classPath, arguments), Map.of()));
   }
 
   /** Runs a command to its end. */

@@ -127,7 +127,7 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
 
   /** Starts one with another release, and waits for nothing. */
   public ChildProcess launchRelease(int index, String classPath, Map<String, String> own) {
-    launch(index, SharedClasses.command(classPath, List.of(), arguments(index, own)), Map.of());
+    launch(index, ServerProcess.command(classPath, arguments(index, own)), Map.of());
     return node(index);
   }
 
@@ -168,8 +168,8 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   /** Changes the members as an operator does it; waits until it is done. */
   public void set(String quorum, Stream<String> some, Stream<String> others) throws IOException {
     String seats = Stream.concat(some, others).collect(Collectors.joining(","));
-    ChildProcess.Result result = ChildProcess.run(
-        directory, "members", "--server", admin(0), "--json", "set", seats, "--quorum", quorum);
+    ChildProcess.Result result = ThisJvm.synod(
+        "members", "--server", admin(0), "--json", "set", seats, "--quorum", quorum);
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     JsonNode done = JSON.readTree(result.lastLine());
     assertThat(done.path("safeToStop").isArray()).as(result.out()).isTrue();

@@ -35,7 +35,7 @@ public final class PreviousRelease {
    */
   public static List<Path> jars(String commit) {
     Path cached = Path.of(System.getProperty("user.home"), ".cache", "synod", "releases", commit);
-    return jarsIn(MadeOnce.directory(cached, directory -> build(commit, directory)));
+    return jarsIn(MadeOnce.directory(cached, List.of(), directory -> build(commit, directory)));
   }
 
   private static List<Path> jarsIn(Path directory) {

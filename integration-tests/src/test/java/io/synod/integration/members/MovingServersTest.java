@@ -8,6 +8,7 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ThisJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class MovingServersTest {
   /** As an operator does it; waits until it is done. */
   private JsonNode set(int at, List<String> seats) throws IOException {
     ChildProcess.Result result =
-        ChildProcess.run(directory, "members", "--server", cluster.admin(at), "--json",
+        ThisJvm.synod("members", "--server", cluster.admin(at), "--json",
             "set", String.join(",", seats));
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     return new ObjectMapper().readTree(result.lastLine());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Examples;
+import io.synod.integration.harness.ThisJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class BackupTest {
         "-D", "synod.data=" + cluster.data(RESTORED)));
     keys.forEach((key, value) -> arguments.addAll(List.of("-D", key + "=" + value)));
     arguments.add(from.toString());
-    return ChildProcess.run(directory, arguments.toArray(String[]::new));
+    return ThisJvm.synod(arguments.toArray(String[]::new));
   }
 
   private void succeeds(ChildProcess.Result result) {
@@ -71,8 +72,8 @@ class BackupTest {
         redis.set("key:" + i, "value " + i);
       }
       redis.set("lock", "held", SetParams.setParams().ex(1000));
-      succeeds(ChildProcess.run(
-          directory, "backup", "--server", cluster.admin(0), backup.toString()));
+      succeeds(ThisJvm.synod(
+          "backup", "--server", cluster.admin(0), backup.toString()));
       redis.set("key:0", "later");
     }
     assertThat(Files.getPosixFilePermissions(backup))
@@ -90,7 +91,7 @@ class BackupTest {
     }
 
     cluster.launch(ADDED, copy()).awaitReady();
-    succeeds(ChildProcess.run(directory, "members", "--server", cluster.admin(RESTORED), "add",
+    succeeds(ThisJvm.synod("members", "--server", cluster.admin(RESTORED), "add",
         cluster.seats(ADDED)));
     cluster.members(List.of(RESTORED, ADDED));
     assertThat(cluster.awaitAgreement()).hasSize(KEYS + 2).containsEntry("new", "written");
@@ -101,10 +102,10 @@ class BackupTest {
 
   @Test
   void invalidArgumentsAreRefusedAndCreateNoFiles() throws IOException {
-    succeeds(ChildProcess.run(
-        directory, "backup", "--server", cluster.admin(0), backup.toString()));
-    ChildProcess.Result again = ChildProcess.run(
-        directory, "backup", "--server", cluster.admin(0), backup.toString());
+    succeeds(ThisJvm.synod(
+        "backup", "--server", cluster.admin(0), backup.toString()));
+    ChildProcess.Result again = ThisJvm.synod(
+        "backup", "--server", cluster.admin(0), backup.toString());
     assertThat(again.sentences()).singleElement().asString().contains("exists");
 
     refused(Map.of("synod.members", cluster.seats(RESTORED)), backup, 2, "another name");

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Examples;
+import io.synod.integration.harness.ThisJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class LostMajorityTest {
         "-D", "synod.members=" + cluster.seats(0, 1, SURVIVOR),
         "--cluster", name, "--data", anew.toString()));
     arguments.addAll(List.of(more));
-    return ChildProcess.run(directory, arguments.toArray(String[]::new));
+    return ThisJvm.synod(arguments.toArray(String[]::new));
   }
 
   private Map<String, String> inTheNewCluster(Path data) {
@@ -102,7 +103,7 @@ class LostMajorityTest {
   private void aNewMemberLearnsAll() {
     cluster.launch(NEWCOMER, inTheNewCluster(cluster.data(NEWCOMER))).awaitReady();
     ChildProcess.Result added =
-        ChildProcess.run(directory, "members", "--server", cluster.admin(SURVIVOR),
+        ThisJvm.synod("members", "--server", cluster.admin(SURVIVOR),
             "add", cluster.seats(NEWCOMER));
     assertThat(added.exit()).as(added.out() + added.err()).isZero();
     cluster.members(List.of(SURVIVOR, NEWCOMER));
@@ -156,7 +157,7 @@ class LostMajorityTest {
     int other = leader == 0 ? 1 : 0;
     if (leader == SURVIVOR) {
       ChildProcess.Result moved =
-          ChildProcess.run(directory, "leader", "--server", cluster.admin(0), "transfer", "n1");
+          ThisJvm.synod("leader", "--server", cluster.admin(0), "transfer", "n1");
       assertThat(moved.exit()).as(moved.err()).isZero();
       leader = 0;
       other = 1;

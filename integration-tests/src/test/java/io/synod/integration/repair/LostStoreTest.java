@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
+import io.synod.integration.harness.ThisJvm;
 import io.synod.tools.cluster.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -136,7 +137,7 @@ class LostStoreTest {
     theOthersServe();
 
     ChildProcess.Result verified =
-        ChildProcess.run(directory, "log", "verify", store.toString(), "--json");
+        ThisJvm.synod("log", "verify", store.toString(), "--json");
     assertThat(verified.exit()).isEqualTo(1);
     JsonNode json = new ObjectMapper().readTree(verified.lastLine());
     assertThat(json.path("damaged").asLong()).isPositive();
