@@ -524,7 +524,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.agent} -XX:+UseSerialGC ${test.compiler} ${test.verifier} ${jvm.access}</argLine>
+          <argLine>${test.agent} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=160m ${test.compiler} ${test.verifier} ${jvm.access}</argLine>
           <systemPropertyVariables><test.thorough>${test.thorough}</test.thorough></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.limit}</forkedProcessTimeoutInSeconds>
@@ -746,7 +746,7 @@
       </properties>
     </profile>
 
-    <!-- Faults in real server processes, and only these tests: mvn verify -Pfaults. -->
+    <!-- A long campaign of faults in real server processes: mvn verify -Pfaults. -->
     <profile>
       <id>faults</id>
       <properties>
