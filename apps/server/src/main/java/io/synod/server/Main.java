@@ -121,8 +121,7 @@ public final class Main implements Callable<Integer> {
    * sentence on stderr.
    */
   public static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new Main());
-    COMMANDS.forEach(line::addSubcommand);
+    CommandLine line = with(COMMANDS);
     CommandLine completion = new CommandLine(new AutoComplete.GenerateCompletion());
     completion.getCommandSpec().usageMessage()
         .footer("", "Example: synod generate-completion > /etc/bash_completion.d/synod");
@@ -138,8 +137,14 @@ public final class Main implements Callable<Integer> {
     return Stream.concat(COMMANDS.stream(), tools)
         .filter(type -> args.length > 0 && type.isAnnotationPresent(Command.class)
             && type.getAnnotation(Command.class).name().equals(args[0]))
-        .findFirst().map(type -> configured(new CommandLine(new Main()).addSubcommand(type)))
-        .orElseGet(Main::commandLine);
+        .findFirst().map(type -> configured(with(List.of(type)))).orElseGet(Main::commandLine);
+  }
+
+  private static CommandLine with(List<Class<?>> commands) {
+    CommandLine line = new CommandLine(new Main());
+    // Only the constructor runs the model transformers of a command.
+    commands.forEach(type -> line.addSubcommand(new CommandLine(type)));
+    return line;
   }
 
   private static CommandLine configured(CommandLine line) {
