@@ -23,6 +23,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** The properties {@code synod.*} of an application. */
 final class SynodProperties {
   private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("synod");
+  /** The system properties of the relocated libraries, which are no keys of a node. */
+  private static final ConfigurationPropertyName SHADED = PREFIX.append("shaded");
 
   /** Stores and the master hold these values, so they keep the meaning of earlier releases. */
   private static final Set<String> STORED =
@@ -67,7 +69,8 @@ final class SynodProperties {
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names
           && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
-        names.stream().filter(PREFIX::isAncestorOf).map(SynodProperties::withoutIndex)
+        names.stream().filter(PREFIX::isAncestorOf).filter(name -> !SHADED.isAncestorOf(name))
+            .map(SynodProperties::withoutIndex)
             .filter(name -> known.stream().map(ConfigurationPropertyName::of)
                 .noneMatch(name::equals))
             .forEach(name -> values.put(name.toString(), value(binder, name).orElse("")));

@@ -43,6 +43,13 @@ class SynodPropertiesTest {
   }
 
   @Test
+  void aPropertyOfTheRelocatedNettyIsNoKey() throws Exception {
+    environment.getPropertySources().addFirst(
+        new MapPropertySource("flags", Map.of("synod.shaded.io.netty.native.workdir", "native")));
+    assertThat(read("synod.node: n1")).containsOnlyKeys("synod.node");
+  }
+
+  @Test
   void anEarlierSourceStillWins() throws Exception {
     environment.getPropertySources()
         .addFirst(new MapPropertySource("arguments", Map.of("synod.master.password", 7)));
