@@ -52,8 +52,10 @@ public final class HeapGrowth {
     if (!Files.isExecutable(JCMD)) {
       return Optional.empty();
     }
+    // With streaming, the default of JDK 25, the process stands still until the output is read.
     Matcher total = TOTAL.matcher(Programs.output(JCMD.toString(), "-J-XX:TieredStopAtLevel=1",
-        "-J-XX:+UseSerialGC", "" + process, "GC.class_histogram"));
+        "-J-XX:+UseSerialGC", "-J-Djdk.attach.allowStreamingOutput=false",
+        "" + process, "GC.class_histogram"));
     return total.find() ? Optional.of(Long.valueOf(total.group(1))) : Optional.empty();
   }
 }
