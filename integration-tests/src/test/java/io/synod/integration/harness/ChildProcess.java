@@ -74,9 +74,13 @@ public final class ChildProcess implements AutoCloseable {
 
   /** Waits for the end. */
   public Result result() {
+    return result(TIMEOUT);
+  }
+
+  Result result(Duration limit) {
     try {
-      int exit = process.exitCode(TIMEOUT.toMillis()).orElseThrow(
-          () -> new AssertionError("still runs after " + TIMEOUT + ": " + process.err()));
+      int exit = process.exitCode(limit.toMillis()).orElseThrow(
+          () -> new AssertionError("still runs after " + limit + ": " + process.err()));
       return new Result(exit, process.out(), process.err());
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);

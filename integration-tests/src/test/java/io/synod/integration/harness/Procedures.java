@@ -3,6 +3,7 @@ package io.synod.integration.harness;
 import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static io.synod.testkit.cluster.RealCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
@@ -226,7 +227,10 @@ public final class Procedures {
             assertThat(servers.get(other(old), "/leader").path("leader").asText())
             .isEqualTo(old.id().name()));
       }
-      servers.at(other(old), "members", "replace", old.id().name(), seat.toString()).succeeded();
+      // The leader may suspend or restore a member meanwhile, which leaves the outcome unknown.
+      await().atMost(ChildProcess.TIMEOUT).pollInSameThread().until(
+          () -> servers.at(other(old), "members", "replace", old.id().name(), seat.toString()),
+          result -> !result.text().contains("it is not known whether")).succeeded();
       members.set(members.indexOf(old), seat);
       cluster.assertServes();
     }

@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class SharedClasses {
     Files.write(directory.resolve("both"), classes);
     try (ChildProcess dump = start(directory, jars,
         "-Xshare:dump -XX:SharedClassListFile=both -XX:SharedArchiveFile=" + ARCHIVE)) {
-      ChildProcess.Result result = dump.result();
+      ChildProcess.Result result = dump.result(Duration.ofMinutes(10)); // it computes for long
       assertThat(directory.resolve(ARCHIVE)).as("%s", result).exists();
     }
   }

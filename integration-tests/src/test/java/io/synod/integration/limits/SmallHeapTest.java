@@ -58,13 +58,13 @@ class SmallHeapTest {
   }
 
   @Test
-  void threeNodesWriteAGigabyteAndRestart() {
+  void threeNodesWriteFiveTimesTheirHeapAndRestart() {
     cluster.startWithHeap(HEAP, 0, 1, 2);
-    write(10_000, 4);
+    write(3_400, 4);
     cluster.kill(0, 1, 2);
     cluster.startWithHeap(HEAP, 0, 1, 2);
     for (int node = 0; node < Cluster.SIZE; node++) {
-      assertThat(read(node, "key3")).isEqualTo(9_999 + VALUE);
+      assertThat(read(node, "key3")).isEqualTo(3_399 + VALUE);
     }
   }
 

@@ -35,7 +35,9 @@ class MovingServersTest {
 
   @BeforeEach
   void start() {
-    cluster = Cluster.started(directory, Map.of());
+    // Six JVMs keep each other waiting. A wrong suspicion in a change would be no normal day.
+    cluster = Cluster.started(
+        directory, Map.of("synod.election.timeout", "3s", "synod.election.timeout-max", "6s"));
     NEW.forEach(i -> cluster.launch(i, Map.of()));
     NEW.forEach(i -> cluster.node(i).awaitReady());
   }

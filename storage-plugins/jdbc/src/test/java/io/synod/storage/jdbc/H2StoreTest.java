@@ -7,9 +7,11 @@ import io.synod.api.storage.StorageException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class H2StoreTest extends JdbcStoreContract {
   @TempDir
   Path directory;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LoopPoolTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -50,7 +51,6 @@ class LoopPoolTest {
   }
 
   @Test
-  @Tag("slow")
   void tasksOfManyThreadsAllRunAndNeverOverlap() {
     EventLoop loop = start(timers, () -> {});
     int[] count = new int[1];
