@@ -207,10 +207,9 @@
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
     <!-- A module that mocks sets this to -javaagent:<path of mockito-core>: JDK 25 warns when an agent attaches itself. -->
     <test.agent/>
-    <!-- The tests of a module share one JVM. Outside the quick build, those with long tests use the next two numbers. -->
+    <!-- The tests of a module share one JVM. Outside the quick build, those with long tests use test.forks.long. -->
     <test.forks>1</test.forks>
     <test.forks.long>1</test.forks.long>
-    <test.forks.waiting>1</test.forks.waiting>
     <!-- Most test processes run for seconds: the JVM's optimizing compiler would use more time than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.compiler>
     <!-- Classes load sooner without verification. The profile "all" verifies them. -->
@@ -667,13 +666,12 @@
       </build>
     </profile>
 
-    <!-- Error Prone, and the tests that CI runs at each commit: mvn verify -Pall. -->
+    <!-- Error Prone, and all tests but the explorers and the campaigns: mvn verify -Pall. -->
     <profile>
       <id>all</id>
       <properties>
         <test.excluded>exhaustive | faults</test.excluded>
         <test.forks.long>2</test.forks.long>
-        <test.forks.waiting>3</test.forks.waiting>
         <test.limit>4200</test.limit>
         <test.verifier/>
         <test.thorough>true</test.thorough>
@@ -729,7 +727,7 @@
       <properties>
         <test.groups>slow</test.groups>
         <test.excluded/>
-        <test.forks.waiting>2</test.forks.waiting>
+        <test.forks.long>2</test.forks.long>
         <test.limit>4200</test.limit>
         <test.thorough>true</test.thorough>
       </properties>
@@ -741,7 +739,7 @@
       <properties>
         <test.groups>docs</test.groups>
         <test.excluded/>
-        <test.forks.waiting>2</test.forks.waiting>
+        <test.forks.long>2</test.forks.long>
         <test.limit>2400</test.limit>
       </properties>
     </profile>
@@ -752,7 +750,7 @@
       <properties>
         <test.groups>faults</test.groups>
         <test.excluded/>
-        <test.forks.waiting>2</test.forks.waiting>
+        <test.forks.long>2</test.forks.long>
         <test.limit>7200</test.limit>
       </properties>
     </profile>

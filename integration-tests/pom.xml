@@ -13,7 +13,9 @@
   <name>Synod integration tests</name>
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <test.forks>${test.forks.waiting}</test.forks>
+    <test.forks>${test.forks.long}</test.forks>
+    <!-- So the longest class, UpgradeTest, starts early, and short ones come last. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
   <dependencies>
     <!-- Every module, so that the rules in io.synod.rules see every class. -->

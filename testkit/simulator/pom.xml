@@ -30,4 +30,13 @@
     <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId></dependency>
     <dependency><groupId>org.mozilla</groupId><artifactId>rhino</artifactId></dependency>
   </dependencies>
+  <profiles>
+    <!-- All simulations together run for long enough to gain from the optimizing compiler. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.compiler>
+      </properties>
+    </profile>
+  </profiles>
 </project>
