@@ -45,6 +45,7 @@ class EarlierProgramsTest {
     Path report = Files.createFile(directory.resolve("report"));
     Process tests = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp",
         String.join(File.pathSeparator,
             PROGRAMS.resolve("plugins.jar").toString(), classes.toString(), CLASS_PATH),

@@ -1,4 +1,4 @@
-package io.synod.benchmarks;
+package io.synod.benchmarks.tests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
