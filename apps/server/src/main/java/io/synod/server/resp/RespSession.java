@@ -126,6 +126,12 @@ final class RespSession {
   }
 
   private boolean run(Command command, RespParser parser, ByteBuf in) {
+    if (sender != null && sender.service().mayHaveJoinedBefore(now)
+        && mayWait(config.timeoutNanos())) {
+      sender.service().update()
+          .whenComplete((status, failure) -> connection.execute(connection::advance));
+      return false;
+    }
     if (!supports(command)) {
       return waitForFormat(command);
     }

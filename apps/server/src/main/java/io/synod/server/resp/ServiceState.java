@@ -7,6 +7,7 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.host.directory.Copy;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,7 @@ final class ServiceState {
   private volatile Optional<NodeId> leader = Optional.empty();
   private volatile boolean led;
   private volatile long ledSince;
+  private volatile long askedAt;
 
   ServiceState(Node node) {
     this.node = node;
@@ -35,9 +37,10 @@ final class ServiceState {
     return node;
   }
 
-  /** Asks the node again. The result is available a little later. */
-  void update() {
-    node.status().whenComplete((status, failure) -> {
+  /** Asks the node again. The result is available when the stage completes. */
+  CompletionStage<?> update() {
+    long asked = System.nanoTime();
+    return node.status().whenComplete((status, failure) -> {
       if (status != null) {
         noData = reason(status);
         problem = status.problem().map(text -> ": " + text).orElse("");
@@ -52,7 +55,13 @@ final class ServiceState {
           led = true;
         }
       }
+      askedAt = asked;
     });
+  }
+
+  /** Whether the node may have become a member with data before that {@code System.nanoTime()}. */
+  boolean mayHaveJoinedBefore(long nanos) {
+    return askedAt - nanos < 0 && !hasData();
   }
 
   /** Whether commands of this version of the log format can be used. */

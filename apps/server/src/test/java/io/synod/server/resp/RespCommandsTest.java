@@ -225,9 +225,18 @@ class RespCommandsTest {
     fixture.node.members(server);
     Awaitility.await().untilAsserted(() -> assertThat(client.ask("GET", "k"))
         .contains("n1 is not a member of the cluster; connect to n2"));
-    fixture.node.members(server, self);
-    Awaitility.await().untilAsserted(() -> assertThat(client.ask("GET", "k")).isEqualTo("$-1"));
     assertThat(fixture.node.applied()).isZero();
+  }
+
+  @Test
+  void aNodeServesAsSoonAsItIsAMember() throws IOException {
+    Member other = Member.initial("n2", "10.0.0.2:7371");
+    fixture.node.members(other);
+    Awaitility.await().until(() -> client.ask("GET", "k").contains("is not a member"));
+
+    fixture.node.members(other, Member.initial("n1", "10.0.0.1:7371"));
+
+    assertThat(client.ask("GET", "k")).isEqualTo("$-1");
   }
 
   @Test
