@@ -38,9 +38,12 @@ public final class MethodRecorder implements AutoCloseable {
     changed = new AgentBuilder.Default()
         .disableClassFormatChanges()
         .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
+        // One class that cannot be changed leaves all unchanged, and by default without a word.
+        .with(AgentBuilder.RedefinitionStrategy.Listener.ErrorEscalating.FAIL_FAST)
         .ignore(ElementMatchers.none())
-        .type((type, loader, module, loaded, domain) ->
-            isOurs(type.getName()) && types.test(type.getName()))
+        // Other tests leave the classes of earlier releases behind, in loaders that are closed.
+        .type((type, loader, module, loaded, domain) -> loader == getClass().getClassLoader()
+            && isOurs(type.getName()) && types.test(type.getName()))
         .transform((builder, type, loader, module, domain) -> builder.visit(
             Advice.to(Entry.class).on(methods.and(ElementMatchers.isMethod())
                 .and(ElementMatchers.not(ElementMatchers.isAbstract()))
