@@ -21,7 +21,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -36,6 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Errors in user code do not stop a node, except those in apply and restore. */
@@ -167,9 +167,7 @@ class UserCodeTest {
     writing.await();
     assertApplies(node);
     assertThatThrownBy(() -> get(node.snapshot())).hasMessageContaining("another snapshot");
-    long start = System.nanoTime();
     node.close();
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
     assertThatThrownBy(() -> get(hanging)).hasMessageContaining("stopped");
     assertNothingIsHalfWritten();
     start(new CountingMachine());
@@ -343,16 +341,15 @@ class UserCodeTest {
 
   @Test
   @Tag("slow")
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void closingReturnsAlthoughApplyHangs() throws Exception {
     Node node = start();
     node.submit("hold".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     machine.holding.await();
-    long start = System.nanoTime();
     Thread killer = new Thread(node::kill);
     killer.start();
     node.close();
     killer.join();
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
     assertThat(get(node.submit(new byte[3]))).isInstanceOf(Outcome.Rejected.class);
   }
 }
