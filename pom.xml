@@ -173,20 +173,6 @@
     <!-- The last line of each that runs on JDK 17. -->
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <errorprone.errors>-Xep:ArrayAsKeyOfSetOrMap:ERROR -Xep:ByteBufferBackingArray:ERROR
-      -Xep:CatchAndPrintStackTrace:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:DefaultCharset:ERROR
-      -Xep:DoubleCheckedLocking:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsUnsafeCast:ERROR -Xep:FloatCast:ERROR
-      -Xep:IdentityHashMapUsage:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:InconsistentCapitalization:ERROR
-      -Xep:InputStreamSlowMultibyteRead:ERROR -Xep:IntLongMath:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR
-      -Xep:LockNotBeforeTry:ERROR -Xep:LongDoubleConversion:ERROR -Xep:MissingCasesInEnumSwitch:ERROR
-      -Xep:MissingOverride:ERROR -Xep:ModifiedButNotUsed:ERROR -Xep:MutablePublicArray:ERROR
-      -Xep:NarrowingCompoundAssignment:ERROR -Xep:NarrowCalculation:ERROR -Xep:NonAtomicVolatileUpdate:ERROR
-      -Xep:OptionalNotPresent:ERROR
-      -Xep:StaticAssignmentInConstructor:ERROR -Xep:StreamResourceLeak:ERROR
-      -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadPriorityCheck:ERROR -Xep:ToStringReturnsNull:ERROR
-      -Xep:TypeParameterShadowing:ERROR -Xep:UndefinedEquals:ERROR
-      -Xep:UnsynchronizedOverridesSynchronized:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR
-      -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</errorprone.errors>
 
     <!-- The name of a module on the module path; each published module has its own. -->
     <module.name>io.synod</module.name>
@@ -195,7 +181,8 @@
     <!-- True in modules that are not published, or only as a part of another one. -->
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>${maven.install.skip}</maven.deploy.skip>
-    <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
+    <!-- The Javadoc takes as long as the rest of the build, so only the profiles "all" and "release" create it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- What a Javadoc shows of synod-api: at least the two marks, because there is no Javadoc without any type. -->
     <javadoc.api>io/synod/api/*.java</javadoc.api>
 
@@ -666,13 +653,15 @@
       </build>
     </profile>
 
-    <!-- Error Prone, and all tests but the explorers and the campaigns: mvn verify -Pall. -->
+    <!-- Error Prone, Javadoc, and all tests but the explorers and the campaigns: mvn verify -Pall. -->
     <profile>
       <id>all</id>
       <properties>
+        <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
         <test.excluded>exhaustive | faults</test.excluded>
         <test.forks.long>2</test.forks.long>
         <test.limit>4200</test.limit>
+        <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.5</test.compiler>
         <test.verifier/>
         <test.thorough>true</test.thorough>
       </properties>
@@ -698,24 +687,68 @@
           </plugin>
           <plugin>
             <!-- Error Prone runs inside javac; .mvn/jvm.config opens javac's packages to it, as JDK 16 and later close them.
-                 It is loaded again for each module, which takes two minutes of processor time in all. -->
+                 As a dependency of this plugin it is loaded once; as a plugin of javac it would be loaded for each module. -->
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <!-- Checks that are errors by default stay so; of the warnings, those that find bugs become errors, the rest are off. -->
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings ${errorprone.errors}</arg>
+                <arg>-XepDisableAllWarnings</arg>
+                <arg>-Xep:ArrayAsKeyOfSetOrMap:ERROR</arg>
+                <arg>-Xep:ByteBufferBackingArray:ERROR</arg>
+                <arg>-Xep:CatchAndPrintStackTrace:ERROR</arg>
+                <arg>-Xep:ClassCanBeStatic:ERROR</arg>
+                <arg>-Xep:DefaultCharset:ERROR</arg>
+                <arg>-Xep:DoubleCheckedLocking:ERROR</arg>
+                <arg>-Xep:EmptyCatch:ERROR</arg>
+                <arg>-Xep:EqualsUnsafeCast:ERROR</arg>
+                <arg>-Xep:FloatCast:ERROR</arg>
+                <arg>-Xep:IdentityHashMapUsage:ERROR</arg>
+                <arg>-Xep:ImmutableEnumChecker:ERROR</arg>
+                <arg>-Xep:InconsistentCapitalization:ERROR</arg>
+                <arg>-Xep:InputStreamSlowMultibyteRead:ERROR</arg>
+                <arg>-Xep:IntLongMath:ERROR</arg>
+                <arg>-Xep:JavaTimeDefaultTimeZone:ERROR</arg>
+                <arg>-Xep:LockNotBeforeTry:ERROR</arg>
+                <arg>-Xep:LongDoubleConversion:ERROR</arg>
+                <arg>-Xep:MissingCasesInEnumSwitch:ERROR</arg>
+                <arg>-Xep:MissingOverride:ERROR</arg>
+                <arg>-Xep:ModifiedButNotUsed:ERROR</arg>
+                <arg>-Xep:MutablePublicArray:ERROR</arg>
+                <arg>-Xep:NarrowingCompoundAssignment:ERROR</arg>
+                <arg>-Xep:NarrowCalculation:ERROR</arg>
+                <arg>-Xep:NonAtomicVolatileUpdate:ERROR</arg>
+                <arg>-Xep:OptionalNotPresent:ERROR</arg>
+                <arg>-Xep:StaticAssignmentInConstructor:ERROR</arg>
+                <arg>-Xep:StreamResourceLeak:ERROR</arg>
+                <arg>-Xep:SynchronizeOnNonFinalField:ERROR</arg>
+                <arg>-Xep:ThreadPriorityCheck:ERROR</arg>
+                <arg>-Xep:ToStringReturnsNull:ERROR</arg>
+                <arg>-Xep:TypeParameterShadowing:ERROR</arg>
+                <arg>-Xep:UndefinedEquals:ERROR</arg>
+                <arg>-Xep:UnsynchronizedOverridesSynchronized:ERROR</arg>
+                <arg>-Xep:UnusedMethod:ERROR</arg>
+                <arg>-Xep:UnusedNestedClass:ERROR</arg>
+                <arg>-Xep:UnusedVariable:ERROR</arg>
+                <arg>-Xep:WaitNotInLoop:ERROR</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <!-- The last one that Maven 3.8 can load. -->
+                <version>2.15.0</version>
+              </dependency>
+            </dependencies>
           </plugin>
         </plugins>
       </build>
@@ -766,6 +799,9 @@
     <!-- Signs the published artifacts and uploads them to Maven Central: see CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
+      <properties>
+        <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
