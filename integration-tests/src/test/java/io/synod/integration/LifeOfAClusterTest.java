@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The main promises with real processes, sockets and files, cheap enough for every build. */
 class LifeOfAClusterTest {
-  private static final int SOME = 10;
   private static final int NEWCOMER = 3;
 
   @Test
@@ -23,9 +22,9 @@ class LifeOfAClusterTest {
     try (Cluster cluster = Cluster.started(directory, Map.of());
         Incrementers load = new Incrementers(cluster, "life", 2)) {
       int killed = cluster.awaitLeader();
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.kill(killed);
-      load.awaitMore(SOME);
+      load.awaitMore();
 
       synod("storage", "convert", "--config", Cluster.file(killed).toString(),
           "-D", "synod.data=" + cluster.data(killed), "--to", "rocksdb");
@@ -43,7 +42,7 @@ class LifeOfAClusterTest {
       // Now each command needs the votes of the converted store and of the new member.
       cluster.members(List.of(killed, NEWCOMER));
       cluster.kill(leaving, staying);
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
   }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PostgresClusterTest {
   private static final int CLIENTS = 4;
-  private static final int SOME = 20;
 
   @TempDir
   private Path directory;
@@ -65,13 +64,13 @@ class PostgresClusterTest {
   @Test
   void anyDatabaseServerMayFailAndVotesAgain() throws Exception {
     try (Incrementers load = new Incrementers(cluster, "postgres", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       databases.get(1).down();
-      load.awaitMore(SOME);
+      load.awaitMore();
       databases.get(1).up();
-      load.awaitMore(SOME);
+      load.awaitMore();
       databases.get(2).down(); // so that the one that was away before is needed
-      load.awaitMore(SOME);
+      load.awaitMore();
       databases.get(2).up();
       load.endAndCheck();
     }

@@ -129,11 +129,11 @@ class ServerClusterTest {
 
   private static void killedUnderLoad(int victim, String name) throws IOException {
     try (Incrementers load = new Incrementers(cluster, name, CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.kill(victim);
-      load.awaitMore(SOME);
+      load.awaitMore();
       ChildProcess again = cluster.start(victim);
-      load.awaitMore(SOME);
+      load.awaitMore();
 
       load.endAndCheck();
       assertThat(again.log()).containsPattern(
@@ -149,10 +149,10 @@ class ServerClusterTest {
   @Test
   void aKillOfAllNodesLosesNoCommand() {
     try (Incrementers load = new Incrementers(cluster, "all", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.kill(0, 1, 2);
       cluster.startMissing();
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
   }
@@ -160,13 +160,13 @@ class ServerClusterTest {
   @Test
   void theModeCanBeChangedUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "mode", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       mode("classic");
       String before = ballot();
-      load.awaitMore(SOME);
+      load.awaitMore();
       assertThat(ballot()).as("every round reads in a ballot of its own").isNotEqualTo(before);
       mode("fast");
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
   }

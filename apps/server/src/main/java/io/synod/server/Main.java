@@ -131,7 +131,7 @@ public final class Main implements Callable<Integer> {
   }
 
   /** Has only the command that the arguments name, if any: reading all takes about a second. */
-  static CommandLine commandLineFor(String... args) {
+  public static CommandLine commandLineFor(String... args) {
     Stream<Class<?>> tools =
         ServiceLoader.load(Tool.class).stream().map(ServiceLoader.Provider::type);
     return Stream.concat(COMMANDS.stream(), tools)

@@ -83,7 +83,7 @@ public final class OperatedHosts implements AutoCloseable {
   public static String offline(int code, Object... words) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    assertThat(Main.commandLine().setOut(out).setErr(out)
+    assertThat(Main.commandLineFor(words[0].toString()).setOut(out).setErr(out)
         .execute(Stream.of(words).map(Object::toString).toArray(String[]::new)))
         .as("%s: %s", List.of(words), text).isEqualTo(code);
     return text.toString();

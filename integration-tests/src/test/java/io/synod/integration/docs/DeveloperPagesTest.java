@@ -64,7 +64,8 @@ class DeveloperPagesTest extends PageTest {
     shell.write("shop.properties", Section.DISK_NODES.code("properties"));
     shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/disk/src/main"
         + "/java/io/synod/examples/disk/{Warehouse,Inventory}.java src/main/java");
-    assertThat(shell.run(Section.DISK_NODES.commands())).contains("added 200 MB");
+    assertThat(shell.run(Section.DISK_NODES.commands("Xmx96m", "Xmx64m", "fill/200", "fill/70")))
+        .contains("added 70 MB");
     assertThat(shell.run(Section.DISK_REPLACE.commands()))
         .contains("the members are [n1, n2, n4]", "10 free");
     assertThat(shell.run(Section.DISK_RESTORE.commands())).contains("10 free");
@@ -78,7 +79,8 @@ class DeveloperPagesTest extends PageTest {
   @Test
   void theToolsAcceptTheLayersOfAnotherProjectAndFindAPlantedBug() {
     copyThePlugins();
-    shell.run(Section.LAYER_CONTRACTS.commands());
+    // The build has run these tests, and the planted bug runs some of them below.
+    shell.run(Section.LAYER_CONTRACTS.commands(" package ", "$0-DskipTests "));
     assertThat(shell.run(
         Section.LAYER_SIMULATE.commands("--seeds 1-\\d+", "--seed 1 --sim-seconds 3")))
         .containsPattern("violations of progress +0");

@@ -2,14 +2,15 @@ package io.synod.integration.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.testkit.cluster.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -26,7 +27,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * second increment goes to a counter that all share.
  *
  * <p>They run at full speed during {@link #awaitMore} and a little longer, so the fault that
- * follows it meets commands in progress. Otherwise they leave the processors to starting nodes.
+ * follows it meets commands in progress. Otherwise they send about twenty commands per second
+ * together, because a new JVM needs milliseconds of processor time for each.
  */
 public final class Incrementers implements AutoCloseable {
   /** The nodes that the clients use, by their indexes. */
@@ -39,7 +41,9 @@ public final class Incrementers implements AutoCloseable {
     Map<String, String> awaitAgreement();
   }
 
-  private static final int FULL_SPEED_AFTER_GOAL = 20;
+  private static final int FULL_SPEED_AFTER_GOAL = 5;
+  private static final int SOME = 5;
+  private static final long PAUSE_MILLIS = 50;
 
   private final Nodes cluster;
   private final AtomicLong longestNanos = new AtomicLong();
@@ -49,6 +53,7 @@ public final class Incrementers implements AutoCloseable {
   private final AtomicLong shared = new AtomicLong();
   private final AtomicReferenceArray<String> refused;
   private final CountDownLatch stop = new CountDownLatch(1);
+  private final Semaphore hurry = new Semaphore(0);
   private final AtomicBoolean abandoned = new AtomicBoolean();
   private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
   private volatile List<Long> fullSpeedUntil;
@@ -79,7 +84,7 @@ public final class Incrementers implements AutoCloseable {
           sequence++;
           longestNanos.accumulateAndGet(System.nanoTime() - answered, Math::max);
           if (own.get(client).get() > fullSpeedUntil.get(client)) {
-            pause();
+            pause(PAUSE_MILLIS * own.size());
           }
           answered = System.nanoTime();
         } while (stop.getCount() > 0);
@@ -91,7 +96,7 @@ public final class Incrementers implements AutoCloseable {
           return;
         }
         node = another(node);
-        pause(); // a node without a leader refuses at once
+        pause(PAUSE_MILLIS); // a node without a leader refuses at once
       } catch (AssertionError | RuntimeException e) {
         wrong.add(Thread.currentThread().getName() + " at " + sequence + ": " + e);
         return;
@@ -120,18 +125,24 @@ public final class Incrementers implements AutoCloseable {
     own.get(client).incrementAndGet();
   }
 
-  private void pause() {
+  private void pause(long millis) {
     try {
-      Wait.pause(20);
+      hurry.tryAcquire(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       abandoned.set(true);
     }
+  }
+
+  /** Waits until every client has had a few more increments acknowledged. */
+  public void awaitMore() {
+    awaitMore(SOME);
   }
 
   /** Waits until every client has had so many more increments acknowledged. */
   public void awaitMore(int each) {
     List<Long> goals = after(each);
     fullSpeedUntil = after(Integer.MAX_VALUE);
+    hurry.release(own.size());
     Waiting.eventually(() -> assertThat(wrong.isEmpty()
         && IntStream.range(0, goals.size()).anyMatch(i -> own.get(i).get() < goals.get(i)))
         .as(() -> own + " instead of " + goals + "; last refused " + refused).isFalse());

@@ -23,12 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import picocli.CommandLine;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -40,7 +38,6 @@ import redis.clients.jedis.Jedis;
 public final class ServersInProcess extends InProcessCluster<RunningServer> {
   private static final Duration ANSWER = Duration.ofSeconds(15);
 
-  private final CommandLine line = Main.commandLine();
   private final Optional<SSLSocketFactory> tls;
 
   private final Map<String, AdminClient> admins = new ConcurrentHashMap<>();
@@ -154,10 +151,8 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
   public Result run(List<String> arguments) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    // These commands keep their first connection.
-    CommandLine own = Set.of("hosts", "groups").contains(arguments.get(0))
-        ? Main.commandLine() : line;
-    int exit = own.setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
+    int exit = Main.commandLineFor(arguments.get(0)).setOut(out).setErr(out)
+        .execute(arguments.toArray(String[]::new));
     return new Result(exit, "synod " + String.join(" ", arguments) + "\n" + text);
   }
 

@@ -12,8 +12,8 @@ public final class ThisJvm {
   public static ChildProcess.Result synod(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    int exit = Main.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-        .execute(arguments);
+    int exit = Main.commandLineFor(arguments)
+        .setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(arguments);
     return new ChildProcess.Result(exit, out.toString(), err.toString());
   }
 }

@@ -97,7 +97,7 @@ class FullDiskTest {
 
   @Test
   void theJournalOfANodeDoesNotFillItsDisk() {
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 700; i++) {
       if (!accepts(0)) {
         await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(0));
       }

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LeasedMovesTest {
   private static final int CLIENTS = 4;
-  private static final int SOME = 20;
 
   @TempDir
   private Path directory;
@@ -45,14 +44,14 @@ class LeasedMovesTest {
   @Test
   void acceptorsMoveToSharedStorageAndBackUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "leased", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.set("majority", cluster.processes("proposer"), memories());
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.kill(cluster.awaitLeader());
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.startMissing();
       cluster.set("majority", cluster.processes("acceptor"), Stream.of());
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
     assertThat(cluster.status(cluster.awaitLeader()).path("era").asLong()).isEqualTo(2);

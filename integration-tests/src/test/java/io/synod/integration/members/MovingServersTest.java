@@ -1,6 +1,7 @@
 package io.synod.integration.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MovingServersTest {
   private static final int CLIENTS = 6;
-  private static final int SOME = 20;
   private static final List<Integer> OLD = List.of(0, 1, 2);
   private static final List<Integer> NEW = List.of(3, 4, 5);
 
@@ -50,7 +50,7 @@ class MovingServersTest {
   @Test
   void allMembersAreReplacedInOneStepUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "move", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       JsonNode moved = set(0, NEW.stream().map(cluster::seats).toList());
       assertThat(texts(moved.path("safeToStop"))).containsExactlyInAnyOrder("n1", "n2", "n3");
 
@@ -60,7 +60,7 @@ class MovingServersTest {
         assertThat(ended.exit()).as(ended.err()).isZero();
         assertThat(ended.sentences()).isEmpty();
       }
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
     assertThat(cluster.status(cluster.awaitLeader()).path("era").asLong()).isEqualTo(1);
@@ -73,7 +73,7 @@ class MovingServersTest {
       set(1, Stream.of(1, 2, 3, 4).map(cluster::seats).toList());
       cluster.members(List.of(1, 2, 3, 4));
       cluster.node(0).terminate();
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
     cluster.node(cluster.awaitLeader()).terminate();
@@ -88,10 +88,12 @@ class MovingServersTest {
   void redisBenchmarkRunsWithoutErrorsAtANewNode() throws IOException {
     set(1, Stream.concat(OLD.stream().map(cluster::seats),
         NEW.stream().map(i -> cluster.seat(i) + "=learner")).toList());
+    await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.isReady(3));
     try (RedisBenchmark benchmark =
         RedisBenchmark.start(directory, cluster.respPort(3), 100_000)) {
       set(1, NEW.stream().map(cluster::seats).toList());
-      assertThat(benchmark.isRunning()).as("the change came while it ran").isTrue();
+      assertThat(benchmark.isRunning())
+          .withFailMessage(() -> "it has ended before the change: " + benchmark.result()).isTrue();
       cluster.members(NEW);
       OLD.forEach(i -> cluster.node(i).terminate());
 

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PassiveMovesTest {
   private static final int CLIENTS = 4;
-  private static final int SOME = 20;
 
   @TempDir
   private Path directory;
@@ -52,23 +51,23 @@ class PassiveMovesTest {
   @Test
   void acceptorsMoveThroughAllKindsUnderLoad() throws Exception {
     try (Incrementers load = new Incrementers(cluster, "kinds", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.set("majority", cluster.processes("proposer"), PassiveAddresses.disks(directory, 3));
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.set("majority", cluster.processes("proposer"),
           PassiveAddresses.databases(directory, 3));
-      load.awaitMore(SOME);
-      whileADatabaseHangs(() -> load.awaitMore(SOME));
+      load.awaitMore();
+      whileADatabaseHangs(() -> load.awaitMore());
       cluster.set("majority", cluster.processes("acceptor"), PassiveAddresses.disks(directory, 2));
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.set(
           "cheap", Stream.of(cluster.seats(0, 1), cluster.seats(2) + "=auxiliary"),
           Stream.of());
       cluster.members(List.of(0, 1));
-      load.awaitMore(SOME);
+      load.awaitMore();
       cluster.set("majority", cluster.processes("acceptor"), Stream.of());
       cluster.members(List.of(0, 1, 2));
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
     assertThat(cluster.status(cluster.awaitLeader()).path("era").asLong()).isEqualTo(5);
@@ -90,15 +89,15 @@ class PassiveMovesTest {
   void oneProcessAndAMajorityOfDisksAreEnough() throws IOException {
     cluster.set("majority", cluster.processes("proposer"), PassiveAddresses.disks(directory, 3));
     try (Incrementers load = new Incrementers(cluster, "lone", CLIENTS)) {
-      load.awaitMore(SOME);
+      load.awaitMore();
       Files.move(PassiveAddresses.disk(directory, 2), directory.resolve("unplugged"));
-      load.awaitMore(SOME);
+      load.awaitMore();
       int last = cluster.awaitLeader();
       cluster.kill(IntStream.range(0, Cluster.SIZE).filter(i -> i != last).toArray());
-      load.awaitMore(SOME);
+      load.awaitMore();
       Files.move(directory.resolve("unplugged"), PassiveAddresses.disk(directory, 2));
       cluster.startMissing();
-      load.awaitMore(SOME);
+      load.awaitMore();
       load.endAndCheck();
     }
     cluster.awaitAgreement();

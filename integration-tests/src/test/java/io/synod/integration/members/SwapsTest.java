@@ -28,6 +28,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -46,7 +48,6 @@ class SwapsTest {
   private static final String TRANSPORT = "synod.transport";
   private static final String SECOND = "synod.transport.second";
   private static final String SECURITY = "synod.security";
-  private static final int SOME = 10;
   private static final List<String> PAUSES = new ArrayList<>();
 
   @TempDir
@@ -86,7 +87,7 @@ class SwapsTest {
       try (Incrementers redis = new Incrementers(new Replicas(), "swaps", 3)) {
         load = redis;
         java = new JavaLoad(true);
-        load.awaitMore(20 * SOME);
+        load.awaitMore(200);
         swaps.run();
         load.endAndCheck();
       } finally {
@@ -102,7 +103,7 @@ class SwapsTest {
     measure("(warm-up)", () -> round(Map.of()));
     measure("change of leader: each node in turn", () -> ids().forEach(id -> {
       servers.at(id, "leader", "transfer", id.name()).succeeded();
-      load.awaitMore(SOME);
+      load.awaitMore();
     }));
     measure("change of leader: restart of each node", () -> round(Map.of()));
     measure("TLS to plain", () -> tls(false));
@@ -161,7 +162,7 @@ class SwapsTest {
     assertThat(servers.get(leader(), "/members").path("members").findValuesAsText("role"))
         .containsExactlyInAnyOrderElementsOf(
             seats.stream().map(seat -> seat.role().name().toLowerCase(Locale.ROOT)).toList());
-    load.awaitMore(SOME);
+    load.awaitMore();
     java.awaitMore();
   }
 
@@ -170,7 +171,7 @@ class SwapsTest {
     for (Seat old : cluster.processes()) {
       replace(old, cluster.newNode(old.role()), leader());
       servers.stop(old.id());
-      load.awaitMore(SOME);
+      load.awaitMore();
       java.awaitMore();
       replaceJavaClient(true); // it knows only the addresses that it was given
     }
@@ -182,7 +183,7 @@ class SwapsTest {
     Seat old = cluster.processes().get(1);
     Seat moved = Seat.parse(old.id() + "@127.0.0.1:" + FreePorts.one());
     servers.stop(old.id());
-    load.awaitMore(SOME);
+    load.awaitMore();
     cluster.configure(moved);
     servers.start(moved.id(), keys);
     replace(old, moved, ids().get(0));
@@ -212,7 +213,7 @@ class SwapsTest {
   private void measure(String swap, Step step) throws Exception {
     load.takeLongestPause();
     step.run();
-    load.awaitMore(SOME);
+    load.awaitMore();
     java.awaitMore();
     PAUSES.add("%6d ms  %s".formatted(load.takeLongestPause().toMillis(), swap));
     assertThat(ids()).as(swap).noneMatch(id -> warning(id).contains("docs/swaps.md"));
@@ -221,7 +222,7 @@ class SwapsTest {
   private void members(String change, String... values) {
     for (String value : values) {
       servers.at(leader(), "members", change, value).succeeded();
-      load.awaitMore(SOME);
+      load.awaitMore();
     }
   }
 
@@ -279,7 +280,7 @@ class SwapsTest {
     NodeId leader = leader();
     for (NodeId id : ids().stream().sorted(Comparator.comparing(leader::equals)).toList()) {
       servers.stop(id);
-      load.awaitMore(SOME);
+      load.awaitMore();
       whileStopped.accept(id);
       servers.start(id, keys);
       eventuallyInParallel(() -> servers.get(id, "/ready"));
@@ -303,6 +304,7 @@ class SwapsTest {
   /** A Java client that keeps its session, and writes and reads until it is ended. */
   private final class JavaLoad {
     private final AtomicLong rounds = new AtomicLong();
+    private final Semaphore hurry = new Semaphore(0);
     private final CompletableFuture<Void> running;
     private volatile boolean ended;
 
@@ -318,13 +320,17 @@ class SwapsTest {
           while (!ended) {
             client.run();
             rounds.incrementAndGet();
+            hurry.tryAcquire(200, TimeUnit.MILLISECONDS);
           }
+        } catch (InterruptedException e) {
+          throw new IllegalStateException(e);
         }
       }, task -> new Thread(task, "java-load").start());
     }
 
     void awaitMore() {
       long goal = rounds.get() + 2;
+      hurry.release(2);
       await().atMost(ChildProcess.TIMEOUT).pollInterval(Duration.ofMillis(10))
           .until(() -> running.isDone() || rounds.get() >= goal);
       running.getNow(null);

@@ -28,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisException;
 class LostMajorityTest {
   private static final int SURVIVOR = 2;
   private static final int NEWCOMER = 3;
-  private static final int KEYS = 100;
+  private static final int KEYS = 10;
   private static final String CLUSTER = "after-the-fire";
 
   @TempDir

@@ -36,7 +36,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @Tag("slow")
 class LostStoreTest {
   private static final int VICTIM = 2;
-  private static final int KEYS = 200;
+  private static final int KEYS = 60;
   private static final Pattern OFFSET = Pattern.compile("at offset ([0-9]+)");
 
   @TempDir

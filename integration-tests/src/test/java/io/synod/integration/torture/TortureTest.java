@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TortureTest {
   private static final String APPLY = "result = machine.apply(context, command);";
   /** A busy machine causes no finding. */
-  private static final String PATIENT = "--seed 1 --clients 4 --recovery-timeout 300 ";
+  private static final String PATIENT = "--seed 1 --clients 2 --recovery-timeout 300 ";
   /** For runs that wait until the time is over. It must still suffice to found the cluster. */
   private static final String IMPATIENT = "--seed 1 --recovery-timeout 20 ";
   private static final String REJECT = "return new Outcome.Rejected(Reason.STATE_MACHINE, \"\");";

@@ -21,6 +21,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Response;
 
 /**
  * Upgrades three hosts with shards one by one. All shards take writes while each host is down and
@@ -97,7 +99,10 @@ final class HostsUpgrade implements AutoCloseable {
     List<String> values = await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() -> {
       try (Jedis redis = cluster.redis(host)) {
         more.forEach(key -> redis.set(key, key));
-        return written.stream().map(redis::get).toList();
+        Pipeline together = redis.pipelined();
+        List<Response<String>> answers = written.stream().map(together::get).toList();
+        together.sync();
+        return answers.stream().map(Response::get).toList();
       }
     }, Objects::nonNull);
     assertThat(values).isEqualTo(written);

@@ -28,7 +28,6 @@ import java.util.stream.IntStream;
 final class RollingUpgrade implements AutoCloseable {
   private static final String NAME = "upgrade";
   private static final int CLIENTS = 2;
-  private static final int SOME = 30;
 
   private final String commit;
   private final Cluster cluster;
@@ -149,7 +148,7 @@ final class RollingUpgrade implements AutoCloseable {
   }
 
   private void serve() {
-    load.awaitMore(SOME);
+    load.awaitMore();
     oldClient.run();
     newClient.run();
   }

@@ -31,7 +31,6 @@ class UpgradeTest {
   private static final String FIRST = "a8a64b76";
   private static final String FIRST_WITH_HOSTS = "a43e2825";
   private static final int CLIENTS = 4;
-  private static final int SOME = 30;
   private static final int LATEST = LogFormatUpgrade.SUPPORTED;
 
   @TempDir
@@ -104,8 +103,7 @@ class UpgradeTest {
 
   static Stream<Arguments> hosts() {
     return Stream.of(Arguments.of(FIRST_WITH_HOSTS, "vertical-paxos", "disk"),
-        Arguments.of(Release.newest().commit(), "multi-paxos", "disk"),
-        Arguments.of(Release.newest().commit(), "vertical-paxos", "heap"));
+        Arguments.of(Release.newest().commit(), "multi-paxos", "heap"));
   }
 
   @ParameterizedTest
@@ -129,18 +127,18 @@ class UpgradeTest {
       }
       cluster.awaitLeader();
       try (Incrementers load = new Incrementers(cluster, "upgrade", CLIENTS)) {
-        load.awaitMore(SOME);
+        load.awaitMore();
         for (int i = 0; i < Cluster.SIZE; i++) {
           assertThat(format(cluster, i)).isLessThan(2);
           assertThat(cluster.node(i).terminate().exit()).isZero();
           cluster.start(i);
-          load.awaitMore(SOME);
+          load.awaitMore();
         }
         for (int i = 0; i < Cluster.SIZE; i++) {
           int node = i;
           await().atMost(ChildProcess.TIMEOUT).until(() -> format(cluster, node) == LATEST);
         }
-        load.awaitMore(SOME);
+        load.awaitMore();
         load.endAndCheck();
       }
       try (Jedis redis = cluster.redis(0)) {

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WitnessTest {
   private static final int CLIENTS = 2;
-  private static final int SOME = 20;
   private static final int INTERRUPTIONS = 2;
   private static final String BOTH = "acceptor acceptor auxiliary";
 
@@ -85,14 +84,14 @@ class WitnessTest {
     try (Incrementers load = new Incrementers(cluster, "kill", CLIENTS)) {
       for (int victim : cluster.members()) {
         int other = 1 - victim;
-        load.awaitMore(SOME);
+        load.awaitMore();
         cluster.kill(victim);
         interruptRequests();
-        load.awaitMore(SOME);
+        load.awaitMore();
         await().atMost(ChildProcess.TIMEOUT).until(() -> !roles(other).equals(BOTH));
         assertThat(cluster.status(other).path("warning").asText())
             .contains("new writes are on one disk only, that of " + Cluster.id(other));
-        load.awaitMore(SOME);
+        load.awaitMore();
         launch(victim);
         cluster.node(victim).awaitReady();
         await().atMost(ChildProcess.TIMEOUT).until(() -> roles(other).equals(BOTH));

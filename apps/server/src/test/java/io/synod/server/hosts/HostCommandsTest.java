@@ -58,7 +58,7 @@ class HostCommandsTest {
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.replaceAll(word -> word.endsWith(".gz") ? directory.resolve(word).toString() : word);
     words.addAll(List.of("--server", "" + addresses.get(0).admin(), "--keys", "" + keys.get(1)));
-    assertThat(Main.commandLine().setOut(new PrintWriter(out, true))
+    assertThat(Main.commandLineFor(words.get(0)).setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true)).execute(words.toArray(String[]::new)))
         .as("%s: %s%s", command, out, err).isEqualTo(code);
     return out + "" + err;

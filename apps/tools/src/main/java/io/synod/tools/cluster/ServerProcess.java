@@ -74,8 +74,9 @@ public final class ServerProcess implements AutoCloseable {
   /** A program on this class path, with the options that servers need. */
   public static List<String> program(String classPath, String main, String... arguments) {
     // These processes do not live long, so fast compilation matters more than fast code.
-    return java(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"), classPath, main,
-        arguments);
+    // That compiler is cheap enough to pay after a few dozen calls of a method.
+    return java(List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=0.3",
+        "-XX:+UseSerialGC", "-Xmx256m"), classPath, main, arguments);
   }
 
   /**
@@ -92,8 +93,8 @@ public final class ServerProcess implements AutoCloseable {
     String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
         .orElse("-XX:+UseParallelGC");
-    List<String> options = new ArrayList<>(
-        List.of(collector, "-XX:+PerfDisableSharedMem", "-Xmx" + (heapBytes >> 20) + "m"));
+    List<String> options = new ArrayList<>(List.of(collector, "-XX:+PerfDisableSharedMem",
+        "-XX:CompileThresholdScaling=3", "-Xmx" + (heapBytes >> 20) + "m"));
     if (Runtime.getRuntime().availableProcessors() <= 4) { // as in jvm-options.sh
       options.addAll(List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500"));
     }
@@ -106,7 +107,7 @@ public final class ServerProcess implements AutoCloseable {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--enable-native-access=ALL-UNNAMED", "-Dguice_bytecode_gen_option=DISABLED",
-        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-XX:CompileThresholdScaling=3"));
+        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"));
     command.addAll(options);
     command.addAll(List.of("-cp", classPath, main));
     command.addAll(List.of(arguments));

@@ -39,7 +39,7 @@ class SimCommandTest {
   private int run(String words) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    return Main.commandLine()
+    return Main.commandLineFor("sim")
         .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true))
         .execute(words.split(" "));
   }
