@@ -93,6 +93,7 @@
     <!-- A project of its own, without this parent, as somebody else would have it. -->
     <module>examples/third-party</module>
     <module>integration-tests</module>
+    <module>integration-tests/simulations</module>
   </modules>
 
   <properties>

@@ -145,7 +145,7 @@ final class TidyRules {
 
   /** The package of a module's directory: storage-plugins/file has io.synod.storage.file. */
   static String packageOf(String module) {
-    if (module.matches("integration-tests|libraries/(core|synod)")) {
+    if (module.matches("integration-tests.*|libraries/(core|synod)")) {
       return "io.synod";
     } else if (module.startsWith("common/client-")) {
       return module.replace("common/client-", "io.synod.client.");

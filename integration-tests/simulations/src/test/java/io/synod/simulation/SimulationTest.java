@@ -61,15 +61,8 @@ class SimulationTest {
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("all")
-  void allPropertiesHoldUnderFaultsInLongRuns(String name) {
-    holdsInLongRuns(name, false);
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
-  @MethodSource("changing")
-  void allPropertiesHoldWhileMembersChangeInLongRuns(String name) {
-    holdsInLongRuns(name, true);
+  void allPropertiesHoldUnderFaultsAndChangesOfMembersInLongRuns(String name) {
+    holdsInLongRuns(name, !name.equals(Variants.ABD));
   }
 
   @Tag("slow")

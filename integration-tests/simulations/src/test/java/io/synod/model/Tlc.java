@@ -13,7 +13,7 @@ import tlc2.TLC;
 
 /** Runs the model checker through the script in docs/model. */
 final class Tlc {
-  static final Path MODEL = Path.of("../docs/model").toAbsolutePath().normalize();
+  static final Path MODEL = Path.of("../../docs/model").toAbsolutePath().normalize();
   private static final String JAR_PROPERTY = "tlc.jar";
   private static final Pattern DEPTH =
       Pattern.compile("The depth of the complete state graph search is (\\d+)");
