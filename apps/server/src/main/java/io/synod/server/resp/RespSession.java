@@ -126,12 +126,6 @@ final class RespSession {
   }
 
   private boolean run(Command command, RespParser parser, ByteBuf in) {
-    if (sender != null && sender.service().mayHaveJoinedBefore(now)
-        && mayWait(config.timeoutNanos())) {
-      sender.service().update()
-          .whenComplete((status, failure) -> connection.execute(connection::advance));
-      return false;
-    }
     if (!supports(command)) {
       return waitForFormat(command);
     }
@@ -208,6 +202,9 @@ final class RespSession {
     if (!fits(size)) {
       return true;
     }
+    if (waitsForStatus()) {
+      return false;
+    }
     boolean writes = operation.writes();
     Optional<String> refusal = refusal(operation.addsData());
     if (refusal.isPresent()) {
@@ -230,6 +227,17 @@ final class RespSession {
     return size <= config.maxCommand();
   }
 
+  /** Before a request is refused because the node has no data, the node is asked again. */
+  private boolean waitsForStatus() {
+    boolean waits = sender != null && sender.service().mayHaveJoinedBefore(now)
+        && mayWait(config.timeoutNanos());
+    if (waits) {
+      sender.service().update()
+          .whenComplete((status, failure) -> connection.execute(connection::advance));
+    }
+    return waits;
+  }
+
   /** The error for a command on data, if there is one; {@code adds} if it may add data. */
   private Optional<String> refusal(boolean adds) {
     Optional<String> refusal = sender == null ? Optional.of(NO_KEY) : sender.service().refusal();
@@ -239,7 +247,7 @@ final class RespSession {
 
   /** Sends a command of several parts through the log; false if it must wait. */
   boolean submit(byte[] command, boolean adds) {
-    return submit(command, true, adds, reply -> { });
+    return !waitsForStatus() && submit(command, true, adds, reply -> { });
   }
 
   private boolean submit(
@@ -390,7 +398,9 @@ final class RespSession {
     WatchedKeys target = watched;
     long before = target.bytes();
     byte[] command = KvCodec.encode(Operation.VERSIONS, keys.toArray(new byte[0][]));
-    if (!submit(command, false, false, reply -> reply.read(answer -> target.read(keys, answer)))) {
+    if (waitsForStatus()
+        || !submit(command, false, false,
+            reply -> reply.read(answer -> target.read(keys, answer)))) {
       return false;
     }
     target.expect(keys, slot);
@@ -425,7 +435,7 @@ final class RespSession {
       expectReply(queued, reply);
       endTransaction();
       reply.complete(Reply.array(List.of()));
-    } else if (!watched.isEmpty() && !senders.isIdle()
+    } else if (waitsForStatus() || !watched.isEmpty() && !senders.isIdle()
         || !senders.accepts(sender, queued.bytes(), queued.writes())) {
       return false;
     } else if (!watched.isComplete()) {

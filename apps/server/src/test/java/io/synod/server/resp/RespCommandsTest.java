@@ -13,6 +13,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RespCommandsTest {
   private RespFixture fixture;
@@ -228,15 +230,18 @@ class RespCommandsTest {
     assertThat(fixture.node.applied()).isZero();
   }
 
-  @Test
-  void aNodeServesAsSoonAsItIsAMember() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"GET k", "WATCH k", "ONCE me 1 INCR n", "MULTI,SET k v,EXEC"})
+  void aNodeServesAsSoonAsItIsAMember(String requests) throws IOException {
     Member other = Member.initial("n2", "10.0.0.2:7371");
     fixture.node.members(other);
     Awaitility.await().until(() -> client.ask("GET", "k").contains("is not a member"));
 
     fixture.node.members(other, Member.initial("n1", "10.0.0.1:7371"));
 
-    assertThat(client.ask("GET", "k")).isEqualTo("$-1");
+    for (String request : requests.split(",", -1)) {
+      assertThat(client.ask(request.split(" "))).doesNotStartWith("-");
+    }
   }
 
   @Test
