@@ -72,6 +72,7 @@
                   <artifact>*:commons-*</artifact>
                   <excludes>
                     <exclude>*.dtd</exclude>
+                    <exclude>**/*.java</exclude>
                     <exclude>**/*-info.class</exclude>
                     <exclude>META-INF/LICENSE.txt</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
