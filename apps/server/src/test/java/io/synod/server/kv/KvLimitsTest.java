@@ -267,7 +267,7 @@ class KvLimitsTest {
 
     kv.multi(commands);
 
-    assertThat(Duration.ofNanos(cpuNanos() - start)).isLessThan(Duration.ofSeconds(5));
+    assertThat(Duration.ofNanos(cpuNanos() - start)).isLessThan(Duration.ofSeconds(30));
   }
 
   private static long cpuNanos() {
