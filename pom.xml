@@ -654,7 +654,7 @@
       </build>
     </profile>
 
-    <!-- Error Prone, Javadoc, and all tests but the explorers and the campaigns: mvn verify -Pall. -->
+    <!-- Error Prone, Javadoc, and all tests but the explorers and the campaigns: mvn install -Pall. -->
     <profile>
       <id>all</id>
       <properties>

@@ -23,8 +23,7 @@ class LifeOfAClusterTest {
         Incrementers load = new Incrementers(cluster, "life", 2)) {
       int killed = cluster.awaitLeader();
       load.awaitMore();
-      cluster.kill(killed);
-      load.awaitMore();
+      load.during(() -> cluster.kill(killed));
 
       synod("storage", "convert", "--config", Cluster.file(killed).toString(),
           "-D", "synod.data=" + cluster.data(killed), "--to", "rocksdb");
@@ -41,8 +40,7 @@ class LifeOfAClusterTest {
 
       // Now each command needs the votes of the converted store and of the new member.
       cluster.members(List.of(killed, NEWCOMER));
-      cluster.kill(leaving, staying);
-      load.awaitMore();
+      load.during(() -> cluster.kill(leaving, staying));
       load.endAndCheck();
     }
   }

@@ -130,8 +130,7 @@ class ServerClusterTest {
   private static void killedUnderLoad(int victim, String name) throws IOException {
     try (Incrementers load = new Incrementers(cluster, name, CLIENTS)) {
       load.awaitMore();
-      cluster.kill(victim);
-      load.awaitMore();
+      load.during(() -> cluster.kill(victim));
       ChildProcess again = cluster.start(victim);
       load.awaitMore();
 
@@ -165,8 +164,7 @@ class ServerClusterTest {
       String before = ballot();
       load.awaitMore();
       assertThat(ballot()).as("every round reads in a ballot of its own").isNotEqualTo(before);
-      mode("fast");
-      load.awaitMore();
+      load.during(() -> mode("fast"));
       load.endAndCheck();
     }
   }

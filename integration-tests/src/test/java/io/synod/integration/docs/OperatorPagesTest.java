@@ -31,10 +31,7 @@ class OperatorPagesTest extends PageTest {
     shell.run("cp examples/cluster/* . && redis-cli -p 6371 set greeting hello");
   }
 
-  /** A change of members ends when a quorum knows it, which need not include this node. */
   private void assertDataAt(int node) {
-    shell.runUntil("redis-cli -p 637" + node + " get greeting | grep -c 'not a member'"
-        + " | sed s/^/refusals=/", "refusals=0");
     assertThat(shell.run("redis-cli -p 637" + node + " get greeting")).contains("hello");
   }
 

@@ -39,6 +39,8 @@ final class ReaderShell implements AutoCloseable {
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
+  private static final Pattern NOT_YET_MEMBER =
+      Pattern.compile("(?m)^UNAVAILABLE nothing was done: \\S+ is not a member");
   private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
   private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
   /** A command that names no file and has nothing for the shell to expand. */
@@ -118,7 +120,15 @@ final class ReaderShell implements AutoCloseable {
     return printed;
   }
 
+  /** A change of members ends when a quorum knows it, so a new member may know it a bit later. */
   private String runInShell(String line) {
+    String printed = await().atMost(TIMEOUT).pollInSameThread().pollDelay(Duration.ZERO)
+        .until(() -> enter(line), text -> !NOT_YET_MEMBER.matcher(text).find());
+    assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
+    return printed;
+  }
+
+  private String enter(String line) {
     int before = output().length();
     // No command may read the next lines as its input.
     type("{ " + withFreePorts(withPassword(line)) + "\n} </dev/null\n"
@@ -128,9 +138,7 @@ final class ReaderShell implements AutoCloseable {
     await().atMost(TIMEOUT).pollInterval(POLL)
         .until(() -> count(DONE) == commands || !shell.isAlive());
     awaitOutput(READY, servers);
-    String printed = output().substring(before);
-    assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
-    return printed;
+    return output().substring(before);
   }
 
   /** Waits until commands in the background have printed this pattern so many times. */
@@ -197,6 +205,7 @@ final class ReaderShell implements AutoCloseable {
 
   @Override
   public void close() {
+    String printed = output();
     shell.descendants().forEach(ProcessHandle::destroyForcibly);
     if (shell.isAlive()) {
       // The servers must have ended before their directory is deleted.
@@ -206,5 +215,6 @@ final class ReaderShell implements AutoCloseable {
     }
     shell.destroyForcibly();
     shell.onExit().join();
+    assertThat(printed).doesNotContain(ChildProcess.UNCAUGHT);
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.integration.harness;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.testkit.servers.S3Server;
@@ -13,6 +14,8 @@ import java.util.Map;
 public final class ChildProcess implements AutoCloseable {
   /** Long enough for a machine that is busy with other things; nothing waits for it to pass. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
+  /** How the JVM reports that a thread has died of an exception. */
+  public static final String UNCAUGHT = "Exception in thread ";
   /** The variables for the bucket of the tests. */
   static final Map<String, String> LOGIN =
       Map.of("AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET);
@@ -101,6 +104,7 @@ public final class ChildProcess implements AutoCloseable {
   @Override
   public void close() {
     process.close();
+    assertThat(log()).doesNotContain(UNCAUGHT);
   }
 
   /** Runs a command of the shell. Returns what it complains about; empty if it succeeds. */

@@ -302,6 +302,6 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   public synchronized void close() {
     super.close();
     assertThat(launched).map(ServerProcess::err)
-        .noneMatch(log -> log.contains("Exception in thread "));
+        .noneMatch(log -> log.contains(ChildProcess.UNCAUGHT));
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.integration.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -26,9 +28,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * increment must yield n: less means that one was lost, more that one took effect twice. Every
  * second increment goes to a counter that all share.
  *
- * <p>They run at full speed during {@link #awaitMore} and a little longer, so the fault that
- * follows it meets commands in progress. Otherwise they send about twenty commands per second
- * together, because a new JVM needs milliseconds of processor time for each.
+ * <p>They run at full speed in {@link #during} and {@link #awaitMore}, and a little longer.
+ * Otherwise they send about twenty commands per second together, because a new JVM needs
+ * milliseconds of processor time for each.
  */
 public final class Incrementers implements AutoCloseable {
   /** The nodes that the clients use, by their indexes. */
@@ -141,13 +143,24 @@ public final class Incrementers implements AutoCloseable {
   /** Waits until every client has had so many more increments acknowledged. */
   public void awaitMore(int each) {
     List<Long> goals = after(each);
-    fullSpeedUntil = after(Integer.MAX_VALUE);
-    hurry.release(own.size());
+    speedUp();
     Waiting.eventually(() -> assertThat(wrong.isEmpty()
         && IntStream.range(0, goals.size()).anyMatch(i -> own.get(i).get() < goals.get(i)))
         .as(() -> own + " instead of " + goals + "; last refused " + refused).isFalse());
     assertThat(wrong).isEmpty();
     fullSpeedUntil = after(FULL_SPEED_AFTER_GOAL);
+  }
+
+  /** Takes a step under full load, and then waits for a few more increments. */
+  public void during(Executable step) {
+    speedUp();
+    assertDoesNotThrow(step);
+    awaitMore();
+  }
+
+  private void speedUp() {
+    fullSpeedUntil = after(Integer.MAX_VALUE);
+    hurry.release(own.size());
   }
 
   private List<Long> after(int increments) {

@@ -37,10 +37,6 @@ public final class RedisBenchmark implements AutoCloseable {
     }
   }
 
-  public boolean isRunning() {
-    return process.isAlive();
-  }
-
   /** Waits for the end, which must be a good one; returns what it said. */
   public String result() {
     try {

@@ -45,13 +45,10 @@ class LeasedMovesTest {
   void acceptorsMoveToSharedStorageAndBackUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "leased", CLIENTS)) {
       load.awaitMore();
-      cluster.set("majority", cluster.processes("proposer"), memories());
-      load.awaitMore();
-      cluster.kill(cluster.awaitLeader());
-      load.awaitMore();
+      load.during(() -> cluster.set("majority", cluster.processes("proposer"), memories()));
+      load.during(() -> cluster.kill(cluster.awaitLeader()));
       cluster.startMissing();
-      cluster.set("majority", cluster.processes("acceptor"), Stream.of());
-      load.awaitMore();
+      load.during(() -> cluster.set("majority", cluster.processes("acceptor"), Stream.of()));
       load.endAndCheck();
     }
     assertThat(cluster.status(cluster.awaitLeader()).path("era").asLong()).isEqualTo(2);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MovingServersTest {
   private static final int CLIENTS = 6;
+  private static final int REQUESTS = 20_000;
   private static final List<Integer> OLD = List.of(0, 1, 2);
   private static final List<Integer> NEW = List.of(3, 4, 5);
 
@@ -85,23 +87,24 @@ class MovingServersTest {
   }
 
   @Test
-  void redisBenchmarkRunsWithoutErrorsAtANewNode() throws IOException {
+  void redisBenchmarkRunsWithoutErrorsAtANewNode() throws Exception {
     set(1, Stream.concat(OLD.stream().map(cluster::seats),
         NEW.stream().map(i -> cluster.seat(i) + "=learner")).toList());
     await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.isReady(3));
-    try (RedisBenchmark benchmark =
-        RedisBenchmark.start(directory, cluster.respPort(3), 100_000)) {
+    FutureTask<?> move = new FutureTask<>(() -> {
       set(1, NEW.stream().map(cluster::seats).toList());
-      assertThat(benchmark.isRunning())
-          .withFailMessage(() -> "it has ended before the change: " + benchmark.result()).isTrue();
-      cluster.members(NEW);
-      OLD.forEach(i -> cluster.node(i).terminate());
-
-      assertThat(benchmark.result()).contains("SET: ", "GET: ", "INCR: ")
-          .doesNotContainIgnoringCase("error");
-    }
-    assertThat(cluster.awaitAgreement())
-        .containsEntry("counter:__rand_int__", "100000");
+      return OLD.stream().map(i -> cluster.node(i).terminate()).toList();
+    });
+    new Thread(move, "operator").start();
+    int increments = 0;
+    do {
+      assertThat(RedisBenchmark.start(directory, cluster.respPort(3), REQUESTS).result())
+          .contains("SET: ", "GET: ", "INCR: ").doesNotContainIgnoringCase("error");
+      increments += REQUESTS;
+    } while (!move.isDone());
+    move.get();
+    cluster.members(NEW);
+    assertThat(cluster.awaitAgreement()).containsEntry("counter:__rand_int__", "" + increments);
   }
 
   /** As an operator does it; waits until it is done. */

@@ -52,14 +52,13 @@ class PassiveMovesTest {
   void acceptorsMoveThroughAllKindsUnderLoad() throws Exception {
     try (Incrementers load = new Incrementers(cluster, "kinds", CLIENTS)) {
       load.awaitMore();
-      cluster.set("majority", cluster.processes("proposer"), PassiveAddresses.disks(directory, 3));
-      load.awaitMore();
-      cluster.set("majority", cluster.processes("proposer"),
-          PassiveAddresses.databases(directory, 3));
-      load.awaitMore();
+      load.during(() -> cluster.set("majority", cluster.processes("proposer"),
+          PassiveAddresses.disks(directory, 3)));
+      load.during(() -> cluster.set("majority", cluster.processes("proposer"),
+          PassiveAddresses.databases(directory, 3)));
       whileADatabaseHangs(() -> load.awaitMore());
-      cluster.set("majority", cluster.processes("acceptor"), PassiveAddresses.disks(directory, 2));
-      load.awaitMore();
+      load.during(() -> cluster.set("majority", cluster.processes("acceptor"),
+          PassiveAddresses.disks(directory, 2)));
       cluster.set(
           "cheap", Stream.of(cluster.seats(0, 1), cluster.seats(2) + "=auxiliary"),
           Stream.of());
@@ -93,8 +92,8 @@ class PassiveMovesTest {
       Files.move(PassiveAddresses.disk(directory, 2), directory.resolve("unplugged"));
       load.awaitMore();
       int last = cluster.awaitLeader();
-      cluster.kill(IntStream.range(0, Cluster.SIZE).filter(i -> i != last).toArray());
-      load.awaitMore();
+      load.during(() ->
+          cluster.kill(IntStream.range(0, Cluster.SIZE).filter(i -> i != last).toArray()));
       Files.move(directory.resolve("unplugged"), PassiveAddresses.disk(directory, 2));
       cluster.startMissing();
       load.awaitMore();

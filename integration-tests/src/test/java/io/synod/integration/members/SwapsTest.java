@@ -159,9 +159,10 @@ class SwapsTest {
   private void variant(String name, List<Seat> seats) {
     servers.at(leader(), "members", "variant", name, "--members", RealCluster.text(seats))
         .succeeded();
-    assertThat(servers.get(leader(), "/members").path("members").findValuesAsText("role"))
+    eventuallyInParallel(() ->
+        assertThat(servers.get(leader(), "/members").path("members").findValuesAsText("role"))
         .containsExactlyInAnyOrderElementsOf(
-            seats.stream().map(seat -> seat.role().name().toLowerCase(Locale.ROOT)).toList());
+            seats.stream().map(seat -> seat.role().name().toLowerCase(Locale.ROOT)).toList()));
     load.awaitMore();
     java.awaitMore();
   }
@@ -204,7 +205,8 @@ class SwapsTest {
       keys.put("synod.master.servers", master.resp(seat.id()));
       measure("restarts with a master", () -> round(Map.of()));
       measure("variant to vertical-paxos", () -> members("variant", "vertical-paxos"));
-      assertThat(servers.get(leader(), "/members").path("authority").asText()).isEqualTo("master");
+      eventuallyInParallel(() -> assertThat(
+          servers.get(leader(), "/members").path("authority").asText()).isEqualTo("master"));
       measure("variant from vertical-paxos", () -> members("variant", "multi-paxos"));
       keys.remove("synod.master.servers");
     }
@@ -221,8 +223,7 @@ class SwapsTest {
 
   private void members(String change, String... values) {
     for (String value : values) {
-      servers.at(leader(), "members", change, value).succeeded();
-      load.awaitMore();
+      load.during(() -> servers.at(leader(), "members", change, value).succeeded());
     }
   }
 

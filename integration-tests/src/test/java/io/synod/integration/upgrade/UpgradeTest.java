@@ -102,8 +102,8 @@ class UpgradeTest {
   }
 
   static Stream<Arguments> hosts() {
-    return Stream.of(Arguments.of(FIRST_WITH_HOSTS, "vertical-paxos", "disk"),
-        Arguments.of(Release.newest().commit(), "multi-paxos", "heap"));
+    return Stream.of(Arguments.of(FIRST_WITH_HOSTS, "multi-paxos", "heap"),
+        Arguments.of(Release.newest().commit(), "vertical-paxos", "disk"));
   }
 
   @ParameterizedTest

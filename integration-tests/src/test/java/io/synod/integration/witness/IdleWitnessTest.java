@@ -61,6 +61,7 @@ class IdleWitnessTest {
       Node first = cluster.node(0);
       submit(first);
       submit(cluster.node(1));
+      awaitIdle(bucket); // after its start, each node reads and writes its mark
       cluster.stop(1);
       bucket.delay(SLOW_MILLIS);
       submit(first);

@@ -41,7 +41,8 @@ class WitnessTest {
     toBucket = new TcpProxy(URI.create(bucket.endpoint()).getPort());
     cluster = new Cluster(directory, Map.of(
         "synod.variant", "cheap-paxos", "synod.s3.endpoint", "http://127.0.0.1:" + toBucket.port(),
-        "synod.s3.timeout", "1m"));
+        // The witness votes for this long, and its requests are interrupted meanwhile.
+        "synod.cheap.failure-timeout", "5s", "synod.s3.timeout", "1m"));
     cluster.members(List.of(0, 1));
     cluster.members().forEach(this::launch);
     cluster.members().forEach(i -> cluster.node(i).awaitReady());

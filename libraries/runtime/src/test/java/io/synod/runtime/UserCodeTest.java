@@ -157,6 +157,7 @@ class UserCodeTest {
   }
 
   @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aSnapshotThatDoesNotReturnDoesNotBlockTheNode() throws Exception {
     Node node = start();
     next = out -> {
