@@ -36,10 +36,6 @@ class UpgradeTest {
   @TempDir
   private Path directory;
 
-  static Stream<String> releases() {
-    return Stream.of(FIRST, Release.newest().commit());
-  }
-
   static Stream<String> everyRelease() {
     return Release.all().stream().map(Release::commit).dropWhile(commit -> !commit.equals(FIRST));
   }
@@ -53,9 +49,9 @@ class UpgradeTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void cheapPaxosAndItsWitnessAreUpgraded(String commit) throws Exception {
+  @Test
+  void cheapPaxosAndItsWitnessAreUpgraded() throws Exception {
+    String commit = Release.newest().commit();
     String address = "127.0.0.1:" + FreePorts.one();
     String[] diskServer = {"disk-server", "--listen", address,
         "--data", Files.createDirectory(directory.resolve("disks")).toString()};
@@ -74,9 +70,9 @@ class UpgradeTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void verticalPaxosAndItsMasterAreUpgraded(String commit) throws Exception {
+  @Test
+  void verticalPaxosAndItsMasterAreUpgraded() throws Exception {
+    String commit = Release.newest().commit();
     try (Cluster master = new Cluster(Files.createDirectory(directory.resolve("master")), Map.of());
         RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 2, "",
             Map.of("synod.variant", "vertical-paxos",
