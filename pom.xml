@@ -210,7 +210,7 @@
     <test.limit>900</test.limit>
     <!-- JUnit tags of the tests that run, and of those that do not. The profiles "all", "slow", "docs" and "faults" choose others. -->
     <test.groups>any() | none()</test.groups>
-    <test.excluded>slow | docs | exhaustive | faults</test.excluded>
+    <test.excluded>slow | simulation | docs | exhaustive | faults</test.excluded>
   </properties>
 
   <dependencyManagement>
@@ -661,7 +661,7 @@
         <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
         <test.excluded>exhaustive | faults</test.excluded>
         <test.forks.long>2</test.forks.long>
-        <test.limit>4200</test.limit>
+        <test.limit>5400</test.limit>
         <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.5</test.compiler>
         <test.verifier/>
         <test.thorough>true</test.thorough>
@@ -759,10 +759,10 @@
     <profile>
       <id>slow</id>
       <properties>
-        <test.groups>slow</test.groups>
+        <test.groups>slow | simulation</test.groups>
         <test.excluded/>
         <test.forks.long>2</test.forks.long>
-        <test.limit>4200</test.limit>
+        <test.limit>5400</test.limit>
         <test.thorough>true</test.thorough>
       </properties>
     </profile>

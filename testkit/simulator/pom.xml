@@ -13,7 +13,6 @@
   <name>Synod testkit: simulator and oracles</name>
   <properties>
     <module.name>io.synod.simulator</module.name>
-    <test.forks>${test.forks.long}</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
@@ -30,13 +29,4 @@
     <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId></dependency>
     <dependency><groupId>org.mozilla</groupId><artifactId>rhino</artifactId></dependency>
   </dependencies>
-  <profiles>
-    <!-- All simulations together run for long enough to gain from the optimizing compiler. -->
-    <profile>
-      <id>all</id>
-      <properties>
-        <test.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.compiler>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The code does what the model says, and the model notices when it does not. */
-@Tag("slow")
+@Tag("simulation")
 class TraceValidationTest {
   private static final int STEPS = 1000;
   private static final int SEEDS = 2000;

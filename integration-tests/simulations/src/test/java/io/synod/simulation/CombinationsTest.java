@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * here with one seed each, and are what a node is composed of whose file names the one and
  * overrides what the other chooses.
  */
-@Tag("slow")
+@Tag("simulation")
 class CombinationsTest {
   private static final List<String> REFUSED = List.of(
       "multi-paxos+paxos", "paxos+vertical-paxos", "diskless+cheap-paxos",

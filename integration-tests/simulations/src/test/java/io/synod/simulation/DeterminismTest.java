@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The same build, seed and options give the same run: after other seeds, in another JVM with
  * other identity hashes, and on every release of Java that is installed beside this one.
  */
-@Tag("slow")
+@Tag("simulation")
 class DeterminismTest {
   @TempDir Path directory;
 

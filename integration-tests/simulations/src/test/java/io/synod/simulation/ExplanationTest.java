@@ -176,7 +176,7 @@ class ExplanationTest {
     return NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @ValueSource(strings = {
       "fall", "classic", "crash-stop", "winter", "cheap", "spring", "vertical"})
@@ -193,7 +193,7 @@ class ExplanationTest {
         .isCloseTo(properties.forcedLogs(), within(0.25));
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @CsvSource({
       "fall, leader", "fall, all", "crash-stop, leader", "crash-stop, all", "winter, leader",

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hosts with many groups keep all properties, and the oracles find each rule that is broken. */
-@Tag("slow")
+@Tag("simulation")
 class HostSimulationTest {
   private static final List<Variant> VARIANTS =
       HostSimulations.variants(List.of(HostOptions.USUAL_VARIANTS.split(",")));

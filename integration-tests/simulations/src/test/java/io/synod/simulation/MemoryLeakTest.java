@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No object of a run stays in memory, because thousands of runs use one JVM. */
-@Tag("slow")
+@Tag("simulation")
 class MemoryLeakTest {
   private static final Pattern OWN =
       Pattern.compile("^ *\\d+: +(\\d+) +\\d+ +(?:\\[+L)?io\\.synod\\.", Pattern.MULTILINE);

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the seeds below are to be renewed from {@code synod sim --sabotage all}. A row may name the
  * faults that matter, so that most seeds show its mutant.
  */
-@Tag("slow")
+@Tag("simulation")
 class SabotageTest {
   private static final int SEEDS = 200;
   private static final String QUICKEST = """

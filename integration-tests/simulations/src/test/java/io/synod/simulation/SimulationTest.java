@@ -51,21 +51,21 @@ class SimulationTest {
     assertThat(Long.getLong("seed") != null || areEventful(reports, false)).isTrue();
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @MethodSource("changing")
   void filesAndConsumersOutlastAllFaults(String name) {
     holds(SharedRuns.ON_DISK.report(name));
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @MethodSource("all")
   void allPropertiesHoldUnderFaultsAndChangesOfMembersInLongRuns(String name) {
     holdsInLongRuns(name, !name.equals(Variants.ABD));
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest(name = "{2}")
   @CsvSource({"paxos, 47381, an acceptor that never answers gets no large 1c",
       "paxos, 47317, an acceptor whose answers wait behind a large command gets the 1c",
@@ -108,7 +108,7 @@ class SimulationTest {
   }
 
   /** Each run asks for one or two changes; new members of larger clusters have to catch up, too. */
-  @Tag("slow")
+  @Tag("simulation")
   @Test
   void withoutFaultsChangesOfMembersSucceed() {
     Simulation simulation = Simulation.of(new Variants().multiPaxos()).seconds(SECONDS)
@@ -121,7 +121,7 @@ class SimulationTest {
   }
 
   /** One or several instances at a time, with one message or a batch each, for each variant. */
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @CsvSource({"fall, 1, 1", "fall, 16, 1", "fall, 1, 65536", "classic, 16, 1", "classic, 16, 3"})
   void allPropertiesHoldWithAllBatchOptions(String name, int window, int batchCount) {
@@ -139,7 +139,7 @@ class SimulationTest {
     assertThat(report.commands()).isPositive();
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @Test
   void withoutFaultsOneLeaderIsElected() {
     SimulationReport report = Simulation.of(new Variants().multiPaxos())

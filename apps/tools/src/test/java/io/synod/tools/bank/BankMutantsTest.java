@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The oracle of each typed feature finds its mutants, in runs that sound code passes. */
-@Tag("slow")
+@Tag("simulation")
 class BankMutantsTest {
   @ParameterizedTest
   @CsvSource({

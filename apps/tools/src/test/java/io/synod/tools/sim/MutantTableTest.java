@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code sim --sabotage all} with few mutants. SabotageTest finds each of the others. */
-@Tag("slow")
+@Tag("simulation")
 class MutantTableTest {
   private final StringWriter out = new StringWriter();
 

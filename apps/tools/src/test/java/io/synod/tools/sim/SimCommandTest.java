@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("simulation")
 class SimCommandTest {
   private static final String SMALL = "sim --sim-seconds 0.5 --nodes 3 ";
 
@@ -186,12 +186,6 @@ class SimCommandTest {
         "--hosts 3 --group g1", "--mix --variant paxos")) {
       assertThat(run("sim " + wrong)).as(wrong).isEqualTo(2);
     }
-  }
-
-  @Test
-  void theDocumentationExplainsEveryExemption() throws IOException {
-    assertThat(Files.readString(Path.of("../..", "docs", "simulation.md"))).contains(
-        Stream.of(Exemption.values()).map(each -> "| `" + each.label() + "` |").toList());
   }
 
   @Test

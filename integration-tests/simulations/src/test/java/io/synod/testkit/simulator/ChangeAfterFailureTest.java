@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change right after a failure becomes active, or it is refused and leaves nothing behind. */
-@Tag("slow")
+@Tag("simulation")
 class ChangeAfterFailureTest {
   private static final NodeId N2 = NodeId.of("n2");
   private static final NodeId N3 = NodeId.of("n3");

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A mixture is refused on all routes, or it survives the failures that {@code explain} names. */
-@Tag("slow")
+@Tag("simulation")
 class MixturesTest {
   private static final int MIXTURES = Integer.getInteger("seeds", 200);
   private static final Map<String, Integer> OUTCOMES = new TreeMap<>();

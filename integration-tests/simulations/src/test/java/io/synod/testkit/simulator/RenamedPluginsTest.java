@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shipped plugin that is wrapped under another name behaves as it does under its own. */
-@Tag("slow")
+@Tag("simulation")
 class RenamedPluginsTest {
   private static final String OWN = "own-";
   private static final int MIXTURES = 400;

@@ -17,7 +17,7 @@ class BroadcastContractTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @Nested
   class OverDisklessQuorums extends BroadcastContract {
     @Override
@@ -31,7 +31,7 @@ class BroadcastContractTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @Nested
   class OneAfterTheOtherWithForcedDelivery extends BroadcastContract {
     @Override

@@ -16,7 +16,7 @@ class ConsensusContractTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @Nested
   class OverDisklessQuorums extends ConsensusContract {
     @Override

@@ -12,7 +12,7 @@ import io.synod.election.omega.UnstableProcessesPlugin;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("simulation")
 class ElectionPluginsContractTest {
   @Nested
   class Omega extends BuiltIn {

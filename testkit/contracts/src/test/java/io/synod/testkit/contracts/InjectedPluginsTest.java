@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plugins with {@code @Inject} in the simulator and in the contract suites. */
-@Tag("slow")
+@Tag("simulation")
 class InjectedPluginsTest {
   interface Names extends Consumer<String> {}
 

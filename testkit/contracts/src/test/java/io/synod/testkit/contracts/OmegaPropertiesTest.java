@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The properties of weak leader election, by the names that the paper gives them. */
 class OmegaPropertiesTest {
-  @Tag("slow")
+  @Tag("simulation")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 7})
   void eventuallyAllFollowOneCorrectProcessForever(int size) {

@@ -13,14 +13,14 @@ class OmegaRandomTest {
   private static final int SOME_SEEDS = 40;
   private static final int ALL_SEEDS = 100;
 
-  @Tag("slow")
+  @Tag("simulation")
   @Test
   void afterTheFaultsEndThereIsOneLeader() {
     oneLeaderRemains(0, SOME_SEEDS);
   }
 
   @Test
-  @Tag("slow")
+  @Tag("simulation")
   void afterManyOtherFaultsThereIsOneLeader() {
     oneLeaderRemains(SOME_SEEDS, ALL_SEEDS);
   }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Correct modules whose traffic and timing differ from the built-in ones pass our tools. */
-@Tag("slow")
+@Tag("simulation")
 class OtherHabitsTest {
   /** Answers wait for a timer and then for the disk, and each promise is stored twice. */
   private static Change lateAnswers() {

@@ -24,7 +24,7 @@ class RegisterContractTest {
     }
   }
 
-  @Tag("slow")
+  @Tag("simulation")
   @Nested
   class Diskless extends RegisterContract {
     @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of atomic registers, and what their optimisation saves. */
-@Tag("slow")
+@Tag("simulation")
 class AbdSimulationRunTest {
   private static RegisterCluster run(String completion, AbdWorkload load) {
     SimulationOptions options = new SimulationOptions(

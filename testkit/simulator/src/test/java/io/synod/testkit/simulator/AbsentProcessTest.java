@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process stays away for longer than the passive acceptors keep votes for it. */
-@Tag("slow")
+@Tag("simulation")
 class AbsentProcessTest {
   private static void run(String variant, int nodes, double seconds, Consumer<Story> plot) {
     Story story = new Story(plot);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** After all nodes were switched off for hours, log time advances as the clocks show. */
-@Tag("slow")
+@Tag("simulation")
 class AllDownForHoursTest {
   private static final long HOUR = 3_600_000;
   private static final int DOWN_HOURS = 8;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cheap Paxos and Vertical Paxos with two main acceptors, n1 and n2, of which n1 leads. */
-@Tag("slow")
+@Tag("simulation")
 class AutomaticChangesTest {
   private static final String CHEAP = "cheap-paxos";
   private static final String WITNESS = "witness";

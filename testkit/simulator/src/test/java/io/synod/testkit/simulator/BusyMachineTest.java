@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * All nodes run on a machine with too few processors: each of them runs for a short while and then
  * waits for its turn, often for longer than a heartbeat takes.
  */
-@Tag("slow")
+@Tag("simulation")
 class BusyMachineTest {
   private static final int SEEDS = 10;
   private static final long FROM = 2 * EventSimulator.SECOND;

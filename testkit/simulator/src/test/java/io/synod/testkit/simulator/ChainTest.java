@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Five nodes, whose leader n1 sends the values along the chain n2, n3, n4, n5. */
-@Tag("slow")
+@Tag("simulation")
 class ChainTest implements Observer {
   private static final List<String> WHOLE = List.of("n1>n2", "n2>n3", "n3>n4", "n4>n5");
 

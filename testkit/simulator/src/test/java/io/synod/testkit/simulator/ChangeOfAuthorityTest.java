@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running cluster changes to and from Vertical Paxos. */
-@Tag("slow")
+@Tag("simulation")
 class ChangeOfAuthorityTest {
   private static final UnaryOperator<Configuration> TO_MASTER =
       before -> before.authority(Authority.MASTER).quorum("all");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cheap Paxos (Lamport and Massa): f + 1 main acceptors and f idle auxiliaries. */
-@Tag("slow")
+@Tag("simulation")
 class CheapPaxosTest {
   private static final long WARM = 2 * EventSimulator.SECOND;
   private static final long A_WHILE = 20 * EventSimulator.SECOND;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The seed makes the budgets of a gateway so small that clients meet them. */
-@Tag("slow")
+@Tag("simulation")
 class ClientLimitsTest {
   @ParameterizedTest
   @CsvSource({"pause, bytes that wait at", "full-disk, almost full"})

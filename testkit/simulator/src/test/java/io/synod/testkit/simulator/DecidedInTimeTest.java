@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * longest that a message and a force took. {@code LeaderDecidesInTime} asks the same of every run,
  * once its faults have ended.
  */
-@Tag("slow")
+@Tag("simulation")
 class DecidedInTimeTest {
   private static final long WARM = 2 * EventSimulator.SECOND;
   private static final long LOOK = EventSimulator.MILLI / 2;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deconstructing Paxos, §6.1 and figure 16: no stable storage, and processes that come back. */
-@Tag("slow")
+@Tag("simulation")
 class DisklessTest {
   private static final long WARM = 2 * EventSimulator.SECOND;
   private static final int LAST = 3;

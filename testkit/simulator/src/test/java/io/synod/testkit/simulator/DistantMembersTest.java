@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The members are 40 ms of round trip apart. */
-@Tag("slow")
+@Tag("simulation")
 class DistantMembersTest {
   private static final long ONE_WAY = 20 * EventSimulator.MILLI;
 

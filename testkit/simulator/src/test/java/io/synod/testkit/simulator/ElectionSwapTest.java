@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A running cluster gets another election, node by node. */
-@Tag("slow")
+@Tag("simulation")
 class ElectionSwapTest {
   private static final long STEP = 2 * EventSimulator.SECOND;
   private static final long TICK = 10 * EventSimulator.MILLI;

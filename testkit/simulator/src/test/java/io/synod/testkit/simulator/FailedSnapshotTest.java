@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that restart after their snapshots have failed. */
-@Tag("slow")
+@Tag("simulation")
 class FailedSnapshotTest {
   private static final long SEED = 5;
 

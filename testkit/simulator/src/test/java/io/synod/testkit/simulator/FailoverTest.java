@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How soon the service goes on after a failure, in virtual time, and when it stays as it is. */
-@Tag("slow")
+@Tag("simulation")
 class FailoverTest {
   private static final String MULTI = "multi-paxos";
   private static final String CHEAP = "cheap-paxos";

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every kind really happens in whole clusters, alone and without a violation. */
-@Tag("slow")
+@Tag("simulation")
 class FaultKindTest {
   private static final long SEEDS = 3;
 

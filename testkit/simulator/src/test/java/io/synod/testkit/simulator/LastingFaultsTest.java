@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults that Cheap Paxos and Vertical Paxos must survive happen, and the oracles see them. */
-@Tag("slow")
+@Tag("simulation")
 class LastingFaultsTest {
   private static final Variants VARIANTS = new Variants();
   private static final int SEEDS = 40;

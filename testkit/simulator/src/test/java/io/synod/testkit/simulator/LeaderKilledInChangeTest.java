@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * before each message that it sends, from the moment at which the change is asked for until it is
  * in force. The change comes into force all the same, and nothing is lost.
  */
-@Tag("slow")
+@Tag("simulation")
 class LeaderKilledInChangeTest {
   private static final long ASKED_AT = EventSimulator.SECOND;
   private static final double LASTS_SECONDS = 5;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * leases no read is stale; if one of them is broken, the oracle finds it. The old leader never
  * resigns here, so that only the end of its lease stops it.
  */
-@Tag("slow")
+@Tag("simulation")
 class LeaseSimulationTest {
   private static final long SEED = 5;
 

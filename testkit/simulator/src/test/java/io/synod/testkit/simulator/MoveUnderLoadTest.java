@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three acceptors and three learners swap their roles while each node has commands. */
-@Tag("slow")
+@Tag("simulation")
 class MoveUnderLoadTest {
   private static final int MOVES = 4;
   private static final double FIRST = 2;

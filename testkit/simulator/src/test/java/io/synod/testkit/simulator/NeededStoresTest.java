@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulator destroys no store without which the cluster cannot go on. */
-@Tag("slow")
+@Tag("simulation")
 class NeededStoresTest {
 
   /** Each node is a member, so it does not matter which one the seed picks. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator's procedures work, and the mistakes do no harm, in each family of variants. */
-@Tag("slow")
+@Tag("simulation")
 class OperatorTest {
   private static SimulationReport run(Simulation simulation, String kinds) {
     SimulationReport report =

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Five nodes of which the leader and most others lose each other, while a hub still reaches a
  * majority: the patterns of the OmniPaxos paper. Progress needs the hub to lead.
  */
-@Tag("slow")
+@Tag("simulation")
 class PartialConnectivityTest {
   private static final long SEED = 3;
   private static final int SIZE = 5;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The own messages and records of plugins in whole clusters. */
-@Tag("slow")
+@Tag("simulation")
 class PluginServicesTest {
   private static final Variants VARIANTS = new Variants();
 

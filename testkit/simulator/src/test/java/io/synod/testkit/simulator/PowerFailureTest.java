@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two machines and a witness lose their power, and only one machine comes back. */
-@Tag("slow")
+@Tag("simulation")
 class PowerFailureTest {
   private static final NodeId WITNESS = NodeId.of("d1");
   private static final Variants VARIANTS = new Variants();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code synod.election.prefer}; a better member must be fit for one second. */
-@Tag("slow")
+@Tag("simulation")
 class PreferredLeaderTest {
   private static final Variants VARIANTS = new Variants();
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations that few seeds produce, step by step. At first n1 leads. */
-@Tag("slow")
+@Tag("simulation")
 class RareSituationsTest {
   private static final Variants VARIANTS = new Variants();
   private static final Variant WITNESS = VARIANTS.named(Variants.WITNESS);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * The leader fails just after it has applied a command. The 1c of the next one waits for the
  * disks, and the third node, which hears of no decision for a while, asks for the index of a read.
  */
-@Tag("slow")
+@Tag("simulation")
 class ReadAfterFailoverTest {
   private static final long STALL = 600 * EventSimulator.MILLI;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * its way back. A leader that took this for silence would call the auxiliaries, with a 1c that has
  * the command again.
  */
-@Tag("slow")
+@Tag("simulation")
 class ReadsBehindLargeCommandTest {
   private static final int SIZE = 500_000;
 

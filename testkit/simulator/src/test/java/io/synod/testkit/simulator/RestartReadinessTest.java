@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rolling restart stops the next member as soon as the last one has no problem. */
-@Tag("slow")
+@Tag("simulation")
 class RestartReadinessTest {
   @ParameterizedTest
   @ValueSource(strings = {"multi-paxos", "paxos"})

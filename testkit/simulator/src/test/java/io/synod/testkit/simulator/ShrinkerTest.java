@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With nodes that forget their votes when they start again. */
-@Tag("slow")
+@Tag("simulation")
 class ShrinkerTest {
   private static final long MAX_SEEDS = 50;
 

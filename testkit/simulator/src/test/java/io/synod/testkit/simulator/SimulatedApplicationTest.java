@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator finds the faults of typed applications: in versions, upgrades and transactions. */
-@Tag("slow")
+@Tag("simulation")
 class SimulatedApplicationTest {
   private static final Types<Bank> BASE =
       Types.of(1, Bank.class).add(2, Total.class).addAll(100, Transactions.TYPES);

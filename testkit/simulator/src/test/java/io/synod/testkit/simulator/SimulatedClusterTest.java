@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A correct state machine passes; each violation of the contract is found. */
-@Tag("slow")
+@Tag("simulation")
 class SimulatedClusterTest {
   private static <M extends StateMachine> SimulatedCluster<M> cluster(Supplier<M> machine) {
     return SimulatedCluster.of(machine)

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Processes that crash and recover for ever (Deconstructing Paxos §6.2): n1 of three, or n1 and n2
  * of five, are never up for long enough to lead, and never down for long enough to be suspected.
  */
-@Tag("slow")
+@Tag("simulation")
 class UnstableProcessTest {
   private static final double FROM = 2;
   private static final double UNTIL = 6;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Vertical Paxos: all acceptors write, one is read, and f + 1 of them survive f failures. */
-@Tag("slow")
+@Tag("simulation")
 class VerticalPaxosTest {
   private static final int NODES = 3;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A witness has little space, and commands wait while it is full. */
-@Tag("slow")
+@Tag("simulation")
 class WitnessSpaceTest {
   private static final long SECOND = EventSimulator.SECOND;
 

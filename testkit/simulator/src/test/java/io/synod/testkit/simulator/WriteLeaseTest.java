@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two processes take turns at shared storage, so each takes the lease from one that is idle. */
-@Tag("slow")
+@Tag("simulation")
 class WriteLeaseTest {
   /** The seed draws the times of the lease, and the rates of the clocks. */
   private static final int SEEDS = 20;

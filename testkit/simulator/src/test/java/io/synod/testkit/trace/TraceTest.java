@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("simulation")
 class TraceTest {
   /** So many seeds have all kinds of events; usually a few are enough. */
   private static final int SEEDS = 60;

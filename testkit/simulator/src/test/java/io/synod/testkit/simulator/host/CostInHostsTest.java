@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What commands and restarts cost in all hosts together, with the periodic tasks. */
-@Tag("slow")
+@Tag("simulation")
 class CostInHostsTest {
   private final Counts counts = new Counts();
   private final Random random = new Random(1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups serve and get all their votes back after losses and stalled moves. */
-@Tag("slow")
+@Tag("simulation")
 class GroupRecoveryTest {
   @ParameterizedTest
   @CsvSource({"multi-paxos,0", "vertical-paxos,1", "cheap-paxos,1", "cheap-paxos,2"})

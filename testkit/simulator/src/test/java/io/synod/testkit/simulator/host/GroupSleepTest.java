@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica misses neither the peers that sleep, nor what happens while it sleeps itself. */
-@Tag("slow")
+@Tag("simulation")
 class GroupSleepTest {
   private static final Variant USUAL = HostSimulations.variants(List.of("multi-paxos")).get(0);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator reads from the overview: whether a host is ready, and whether it may stop. */
-@Tag("slow")
+@Tag("simulation")
 class HostHealthTest {
   private ScriptedHosts hosts;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mutants of hosts that need a certain order of faults. Sound hosts pass the same script. */
-@Tag("slow")
+@Tag("simulation")
 class ScriptedMutantsTest {
   private static final long PAUSE = 10 * EventSimulator.SECOND;
 

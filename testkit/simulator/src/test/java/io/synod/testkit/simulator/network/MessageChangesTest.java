@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A user changes one message, and the nodes continue correctly. */
-@Tag("slow")
+@Tag("simulation")
 class MessageChangesTest {
   private static List<TraceEvent> run(Map<Long, MessageChange> changes) {
     List<TraceEvent> trace = new ArrayList<>();

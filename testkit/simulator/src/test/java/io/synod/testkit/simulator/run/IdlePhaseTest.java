@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters continue after hours and days in which nobody has written. */
-@Tag("slow")
+@Tag("simulation")
 class IdlePhaseTest {
   private final LongSummaryStatistics logTimes = new LongSummaryStatistics();
 

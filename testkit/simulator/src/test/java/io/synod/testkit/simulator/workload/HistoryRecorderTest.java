@@ -47,7 +47,7 @@ class HistoryRecorderTest {
   }
 
   /** Without the log, the search gives up: there are too many sums of the open commands. */
-  @Tag("slow")
+  @Tag("simulation")
   @Test
   void aWrongReadIsFoundAmongManyCommandsWithoutAnAnswer() {
     for (int i = 1; i <= 40; i++) {
