@@ -109,7 +109,7 @@ class DamagedFilesTest {
   }
 
   private void deleteRingAndAwaitNewOne() throws IOException {
-    Files.delete(ring(n2, n1));
+    Files.deleteIfExists(ring(n2, n1)); // a writer that notices damage deletes the ring itself
     Awaitility.await().until(() -> {
       n2.send(n1.id(), new ReadIndex(3)); // may be lost with the old ring
       return Files.exists(ring(n2, n1));
@@ -118,6 +118,7 @@ class DamagedFilesTest {
 
   @Test
   void aDeletedRingIsCreatedAgain() throws Exception {
+    assertThat(ring(n2, n1)).exists();
     deleteRingAndAwaitNewOne();
     n2.reaches(n1, 4);
     n1.reaches(n2, 5);
