@@ -185,7 +185,7 @@
     <!-- The Javadoc takes as long as the rest of the build, so only the profiles "all" and "release" create it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- What a Javadoc shows of synod-api: at least the two marks, because there is no Javadoc without any type. -->
-    <javadoc.api>io/synod/api/*.java</javadoc.api>
+    <javadoc.without>api/src/main/java/io/synod/api/*/package-info.java</javadoc.without>
 
     <!-- Libraries that are merged into the jars of Synod, and so are left out of the directories "lib". -->
     <merged.groups>io.synod.modules,io.netty,org.jctools</merged.groups>
@@ -407,14 +407,14 @@
             <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
             <!-- On the class path: as modules, merged jars and what they were merged from would contradict each other. -->
             <legacyMode>true</legacyMode>
-            <!-- The modules that are merged into the jar, and the API for javadoc.api. -->
+            <!-- The modules that are merged into the jar, and the API; see javadoc.without. -->
             <includeDependencySources>true</includeDependencySources>
             <dependencySourceIncludes>
               <include>io.synod.modules:*</include>
               <include>io.synod:synod-api</include>
             </dependencySourceIncludes>
             <!-- No internal types. The execution "stable-types" finds the others. -->
-            <sourceFileIncludes>${javadoc.api},${stable.sources}</sourceFileIncludes>
+            <sourceFileIncludes>io/synod/package-info.java,${stable.sources}</sourceFileIncludes>
             <!-- The compiler must still find the types that are left out. -->
             <additionalOptions>
               <additionalOption>-sourcepath "${project.build.sourceDirectory}"</additionalOption>
@@ -570,7 +570,7 @@
                   <target>
                     <loadresource property="stable.sources">
                       <concat>
-                        <fileset dir="${maven.multiModuleProjectDirectory}"
+                        <fileset dir="${maven.multiModuleProjectDirectory}" excludes="${javadoc.without}"
                                  includes="*/src/main/java/**/package-info.java,*/*/src/main/java/**/package-info.java"/>
                       </concat>
                       <filterchain>

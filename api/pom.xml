@@ -14,7 +14,7 @@
   <properties>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <module.name>io.synod.api</module.name>
-    <javadoc.api>io/synod/api/**/*.java</javadoc.api>
+    <javadoc.without>none</javadoc.without>
   </properties>
   <build>
     <resources>

@@ -14,7 +14,7 @@
   <description>Everything that an application needs to run a node: with storage in files, and TCP by Netty.</description>
   <properties>
     <module.name>io.synod</module.name>
-    <javadoc.api>io/synod/package-info.java,io/synod/api/**/*.java</javadoc.api>
+    <javadoc.without>none</javadoc.without>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

@@ -1,8 +1,8 @@
 /**
- * What later releases promise about a type. All types in this package and below it are stable: a
- * program that uses them works with every later release. {@link io.synod.api.Internal} marks the
- * types of other packages that are not; {@link io.synod.api.MayGrow} marks those that may get new
- * kinds or components.
+ * What later releases promise about a type. A program that uses only stable types works with every
+ * later release. Each package lists its stable types in {@link io.synod.api.Internal}, and the
+ * Javadoc shows only these. {@link io.synod.api.MayGrow} marks those that may get new kinds or
+ * components.
  *
  * <p>Where to look:
  * <ul>
@@ -18,4 +18,5 @@
  * <p>May use the JDK only, so that applications inherit no choice of libraries. The same holds for
  * all packages below; they may use each other.
  */
+@Internal(except = {Internal.class, MayGrow.class})
 package io.synod.api;

@@ -41,11 +41,9 @@ final class BoundaryRules {
     Set<String> found = new TreeSet<>();
     for (Class<?> type : types.all()) {
       Package home = type.getPackage();
-      if (home.isAnnotationPresent(Internal.class) == PublishedTypes.isInApi(type)) {
-        found.add(home.getName() + (PublishedTypes.isInApi(type)
-            ? " is in synod-api, where everything is stable: remove @Internal"
-            : " has public types: write @Internal before 'package' in its package-info.java, and"
-                + " import io.synod.api.Internal after it"));
+      if (!home.isAnnotationPresent(Internal.class)) {
+        found.add(home.getName() + " has public types: write @Internal before 'package' in its"
+            + " package-info.java, and import io.synod.api.Internal after it");
       }
       // The Javadoc finds the source file of an exception by its package and its name.
       PublishedTypes.exceptions(home).stream()

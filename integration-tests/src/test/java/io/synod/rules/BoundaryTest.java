@@ -2,6 +2,7 @@ package io.synod.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Feature;
 import io.synod.api.node.Node;
 import io.synod.codec.KryoCodec;
 import io.synod.junit.SynodCluster;
@@ -36,6 +37,12 @@ class BoundaryTest {
         .doesNotContain(Main.class);
     assertThat(types.stable()).contains(Node.class, SynodCluster.class)
         .doesNotContain(KryoCodec.class);
+  }
+
+  @Test
+  void aTypeOfTheApiIsInternalUnlessItIsListed() {
+    assertThat(types.all()).contains(Feature.class);
+    assertThat(types.stable()).doesNotContain(Feature.class);
   }
 
   @Test

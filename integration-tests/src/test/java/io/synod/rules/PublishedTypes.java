@@ -67,11 +67,7 @@ public record PublishedTypes(List<Class<?>> all) {
     } else if (type.getDeclaringClass() != null) {
       return isStable(type.getDeclaringClass());
     }
-    return isInApi(type) || exceptions(type.getPackage()).contains(type);
-  }
-
-  static boolean isInApi(Class<?> type) {
-    return type.getName().startsWith(Internal.class.getPackageName() + ".");
+    return exceptions(type.getPackage()).contains(type);
   }
 
   static List<Class<?>> exceptions(Package of) {

@@ -5,4 +5,7 @@
  * <p>May use {@code model}, and the messages, events and records of the layer. Never
  * {@code replication}, which is above it.
  */
+@Internal(except = {Batch.class, ForwardingBroadcast.class, TotalOrderBroadcast.class})
 package io.synod.api.broadcast;
+
+import io.synod.api.Internal;

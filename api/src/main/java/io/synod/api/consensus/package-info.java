@@ -4,4 +4,7 @@
  * <p>May use {@code model}, {@code event}, {@code register} and {@code reconfig}. Never the layers
  * above it.
  */
+@Internal(except = {AbstractConsensus.class, ForwardingConsensus.class, RoundBasedConsensus.class})
 package io.synod.api.consensus;
+
+import io.synod.api.Internal;

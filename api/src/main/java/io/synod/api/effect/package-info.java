@@ -4,4 +4,13 @@
  *
  * <p>May use {@code model}, {@code message} and {@code storage}. Never a layer.
  */
+@Internal(except = {
+    AppliedValue.class, Clock.class, Effects.class, EventLog.class, Links.class, LogArchive.class,
+    MessageHandler.class, PluginMessages.class, PluginRecords.class, PluginServices.class,
+    Snapshots.class, Timers.class
+}, exceptDeprecated = {
+    "Events"
+})
 package io.synod.api.effect;
+
+import io.synod.api.Internal;

@@ -4,4 +4,7 @@
  *
  * <p>May use {@code model} and {@code message}. Never another layer.
  */
+@Internal(except = {ForwardingElection.class, LeaderSupport.class, WeakLeaderElection.class})
 package io.synod.api.election;
+
+import io.synod.api.Internal;

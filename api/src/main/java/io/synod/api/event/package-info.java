@@ -4,4 +4,10 @@
  *
  * <p>May use {@code model}, and the results of {@code register}.
  */
+@Internal(except = {
+    AcceptorEvent.class, AcceptorsNeeded.class, BroadcastEvent.class, ConfigurationActivated.class,
+    ConsensusEvent.class, LayerEventQueue.class, RegisterEvent.class
+})
 package io.synod.api.event;
+
+import io.synod.api.Internal;

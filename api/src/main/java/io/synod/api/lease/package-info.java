@@ -4,4 +4,7 @@
  *
  * <p>May use the JDK, and no other package below {@code api}.
  */
+@Internal(except = {LeaseTable.class}, exceptDeprecated = {"NamedLeases"})
 package io.synod.api.lease;
+
+import io.synod.api.Internal;

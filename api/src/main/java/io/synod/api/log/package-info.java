@@ -3,4 +3,9 @@
  *
  * <p>May use {@code model}.
  */
+@Internal(except = {
+    AppliedCommand.class, LogOutcome.class, PieceStream.class, Position.class, StateStream.class
+})
 package io.synod.api.log;
+
+import io.synod.api.Internal;

@@ -4,4 +4,12 @@
  *
  * <p>May use {@code model}, the names in {@code plugin}, and the addresses of {@code transport}.
  */
+@Internal(except = {
+    Cancellation.class, Change.class, ChangeOutcome.class, ChangePlan.class, DiskState.class,
+    MemberSetup.class, Membership.class, MembershipStatus.class, Seat.class
+}, exceptDeprecated = {
+    "Plan"
+})
 package io.synod.api.membership;
+
+import io.synod.api.Internal;

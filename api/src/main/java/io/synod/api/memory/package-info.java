@@ -3,4 +3,7 @@
  *
  * <p>May use {@code abd} and {@code model}. Nothing new belongs here.
  */
+@Internal(exceptDeprecated = {"Counts", "MemoryNode", "NotTheWriterException", "SharedMemory"})
 package io.synod.api.memory;
+
+import io.synod.api.Internal;

@@ -5,4 +5,10 @@
  * <p>May use {@code replication}, {@code membership}, {@code storage} and {@code model}. Never the
  * layers below the state machine.
  */
+@Internal(except = {
+    ClusterAccess.class, Health.class, Node.class, NodeListener.class, NodeObserver.class,
+    NodeResources.class, NodeStatus.class, OpenWork.class
+})
 package io.synod.api.node;
+
+import io.synod.api.Internal;

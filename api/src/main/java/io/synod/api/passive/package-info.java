@@ -6,4 +6,12 @@
  * <p>May use {@code model}, {@code storage}, {@code plugin}, and the encoding of {@code transport}.
  * Never a layer.
  */
+@Internal(except = {
+    AcceptorSummary.class, BlockUpdate.class, ConditionalAcceptor.class, ConditionalStore.class,
+    ConditionalStorePlugin.class, MergedBlocks.class, PassiveAcceptorStore.class,
+    ProcessBlock.class, ProcessNote.class, ServiceUrl.class, StoredClusterId.class,
+    TimedRequest.class
+})
 package io.synod.api.passive;
+
+import io.synod.api.Internal;

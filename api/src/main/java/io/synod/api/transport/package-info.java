@@ -3,4 +3,10 @@
  *
  * <p>May use {@code model}, {@code message}, and the records of {@code storage}. Never a layer.
  */
+@Internal(except = {
+    ClientReceiver.class, ClientTransport.class, ForwardingTransport.class, MessageCodec.class,
+    PeerAddress.class, Poller.class, Transport.class, TransportException.class
+})
 package io.synod.api.transport;
+
+import io.synod.api.Internal;

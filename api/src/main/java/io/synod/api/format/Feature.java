@@ -1,0 +1,99 @@
+package io.synod.api.format;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Everything that an earlier release cannot read, or would apply differently, with the level that
+ * allows it. A cluster has one level, which is also the format of its logs.
+ *
+ * <p>A new row gets the level that is not released yet. A released row never changes, because
+ * replicas would differ. The table in docs/formats.md is generated from this one.
+ */
+public enum Feature {
+  TOO_LARGE_ENTRIES(2, Place.LOG, "rejections of commands that are too large for the leader"),
+  MORE_KEY_VALUE_COMMANDS(2, Place.LOG, "GETDEL, WATCH, scripts and other key-value commands"),
+
+  NOTES(3, Place.LOG, "notes of state machines, which typed schemas and leases need"),
+  STATE_COMPARISON(3, Place.LOG, "the comparison of the replicas' states"),
+  IDLE_SESSIONS(3, Place.LOG, "sessions that outlast an idle log"),
+  ERA_AUTHORITY(3, Place.LOG, "changes between a configuration master and the log"),
+  SORTED_SCANS(3, Place.LOG, "sorted and limited scans in key-value transactions"),
+  CORRECTED_COMMANDS(3, Place.TYPED_DATA, "checks for overflow in the building blocks"),
+  HOSTS(3, Place.METADATA, "hosts and their groups"),
+  BACKUP_CHECKSUMS(3, Place.BACKUPS, "checksums inside of backups"),
+  PLUGIN_MESSAGES(3, Place.MESSAGES, "messages of plugins"),
+  PEER_SETTINGS(3, Place.MESSAGES, "the comparison of settings, and swaps of the election"),
+  LINK_PROBES(3, Place.MESSAGES, "probes and receipts on slow links"),
+  MASTER_INSPECTION(3, Place.MESSAGES, "the question whether a member reaches the master"),
+
+  CLUSTER_ID(4, Place.LOG, "the id of the cluster, also in snapshots and at passive acceptors"),
+  ORIGIN(4, Place.LOG, "snapshots that imply that the log describes the initial state"),
+  WITHDRAWALS(4, Place.LOG, "withdrawals of writes, so that deletions pass on a full disk"),
+  QUORUM_KEYS(4, Place.LOG, "eras that store the keys of a quorum plugin"),
+  PROMPT_EXPIRY(4, Place.LOG, "the faster removal of expired keys"),
+  TRANSACTION_EXTENSIONS(4, Place.TYPED_DATA,
+      "transactions with several parts in a group, queues for locks, and holds for backups"),
+  TRIMMED_KEYS(4, Place.TYPED_DATA, "keys of locks and leases that end with a slash"),
+  READ_ONLY_PREPARE(4, Place.TYPED_DATA, "the abort of a transaction whose prepare writes a table"),
+  COMPARED_EVENTS(4, Place.TYPED_DATA, "the check that all replicas have the same events"),
+  TOKEN_FLOORS(4, Place.METADATA, "fencing tokens that rise when the name of a group is reused"),
+  CONSTANTS(4, Place.METADATA, "constants of a cluster of hosts, such as its number of shards"),
+  STORED_VARIANTS(4, Place.METADATA, "groups that store their variant, and can change it"),
+  GROWING_GROUPS(4, Place.METADATA, "groups that grow when hosts join, and can be unpinned"),
+  GROUP_BACKUPS(4, Place.BACKUPS, "backups that name the variant and the slots of their group"),
+  CHAIN(4, Place.MESSAGES, "values that pass along a chain of acceptors"),
+  MEMBER_INSPECTION(4, Place.MESSAGES, "the question whether a member can run a configuration"),
+  VERSION_NOTES(4, Place.MESSAGES, "replicas that announce their application's version unasked");
+
+  /** The highest level that this release can run. */
+  public static final int HIGHEST_LEVEL =
+      Stream.of(values()).mapToInt(Feature::level).max().orElseThrow();
+
+  /** What a feature changes. Messages need only a peer that has the level; the rest is stored. */
+  public enum Place { LOG, TYPED_DATA, METADATA, BACKUPS, MESSAGES }
+
+  private final int level;
+  private final Place place;
+  private final String description;
+
+  Feature(int level, Place place, String description) {
+    this.level = level;
+    this.place = place;
+    this.description = description;
+  }
+
+  /** The descriptions of what a cluster at that level would get from the highest one. */
+  public static List<String> waitingAt(int clusterLevel) {
+    return Stream.of(values()).filter(row -> row.place != Place.MESSAGES && !row.isIn(clusterLevel))
+        .map(Feature::description).toList();
+  }
+
+  public int level() {
+    return level;
+  }
+
+  public Place place() {
+    return place;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  /** Whether a cluster, a log or a release with that level has this feature. */
+  public boolean isIn(int otherLevel) {
+    return otherLevel >= level;
+  }
+
+  /** The error for a request that needs this feature. {@code request} is its subject. */
+  public String refusal(String request) {
+    return refusal(request, level);
+  }
+
+  /** The same for a level. Not for the result of a command, which all releases must word alike. */
+  public static String refusal(String request, int needed) {
+    return request + " needs level " + needed + ", which this cluster has not reached. Start all"
+        + " members with this release, and run 'synod upgrade finalize'";
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * What may be written and sent. {@link io.synod.api.format.Feature} is the table of levels, and
+ * {@link io.synod.api.format.Formats} answers for one node.
+ *
+ * <p>May use {@code model}. It is in the API only because typed states need it, too.
+ */
+@Internal
+package io.synod.api.format;
+
+import io.synod.api.Internal;
