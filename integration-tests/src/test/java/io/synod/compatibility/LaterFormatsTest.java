@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Feature;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.Plugins;
@@ -14,7 +15,6 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.runtime.config.NodeConfig;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class LaterFormatsTest {
   @ParameterizedTest
   @ValueSource(strings = {"file", "rocksdb"})
   void aLaterFormatOfTheLogStopsTheNode(String storage) throws Exception {
-    int later = LogFormatUpgrade.SUPPORTED + 1; // the first format that no release knows
+    int later = Feature.HIGHEST_LEVEL + 1; // the first format that no release knows
     byte[] entry = ByteBuffer.allocate(5).put(LogEntry.FORMAT).putInt(later).array();
     refuses(storage, "format " + later + ", but this release reads formats up to " + (later - 1),
         new KryoCodec().encodeRecord(

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.api.format.Feature;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.URL;
@@ -81,7 +81,7 @@ final class MessagesFixture implements Fixture {
      */
     int gate() throws ReflectiveOperationException {
       return this == CLIENT ? constant(HANDSHAKE, "MAX_VERSION") - (int) ClientMessage.Ping.GREETING
-          : LogFormatUpgrade.SUPPORTED;
+          : Feature.HIGHEST_LEVEL;
     }
 
     private static int constant(String type, String name) throws ReflectiveOperationException {
@@ -164,7 +164,7 @@ final class MessagesFixture implements Fixture {
           .containsAll(stored.required("types").valueStream().map(JsonNode::asText).toList());
       if (family.gate() <= stored.required("gate").asInt()) {
         assertThat(types(family.type)).as("that release cannot read a new type: raise"
-            + " LogFormatUpgrade.SUPPORTED (for clients Handshake.MAX_VERSION, or use a new"
+            + " Feature.HIGHEST_LEVEL (for clients Handshake.MAX_VERSION, or use a new"
             + " Ping.GREETING), and use the type only when that version is agreed")
             .isSubsetOf(sampled);
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
 import io.synod.api.membership.Change;
@@ -17,7 +18,6 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class OwnQuorumsTest {
     stop();
     Node first = start(1, members, plugin, copies);
     start(2, members, plugin, copies);
-    await().until(() -> result(first.status()).logFormat() == LogFormatUpgrade.SUPPORTED
+    await().until(() -> result(first.status()).logFormat() == Feature.HIGHEST_LEVEL
         && result(first.status()).leader().isPresent());
     return first;
   }
@@ -196,7 +196,7 @@ class OwnQuorumsTest {
   void aMemberWhoseJarMakesOtherQuorumsIsNamed() throws Exception {
     Node node = start(1, TWO, COPYING, 1);
     start(2, TWO, new Own((all, copies) -> List.of(all, all)), 1);
-    await().until(() -> result(node.status()).logFormat() == LogFormatUpgrade.SUPPORTED);
+    await().until(() -> result(node.status()).logFormat() == Feature.HIGHEST_LEVEL);
     Change change = new Change.Quorum("own:synod.own.sites=two");
 
     assertThat(result(node.membership().plan(change)).refusals()).asString()

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.format.Feature;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.PreviousRelease;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class HostsUpgrade implements AutoCloseable {
     cluster.members().forEach(host -> restart(host, this::startNew));
     atEachReplica((host, group) -> eventually(() ->
         assertThat(replica(host, group).path("logFormat").asInt())
-            .isEqualTo(LogFormatUpgrade.SUPPORTED)));
+            .isEqualTo(Feature.HIGHEST_LEVEL)));
     atEachReplica((host, group) -> eventually(() ->
         assertThat(cluster.get(host, "/group?group=" + group).path("variant").asText())
             .as("what it really runs").endsWith("+plain")));

@@ -3,12 +3,12 @@ package io.synod.integration.upgrade;
 import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Feature;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -84,7 +84,7 @@ final class RollingUpgrade implements AutoCloseable {
     lead(last());
     for (int node : cluster.members()) {
       eventually(() -> assertThat(cluster.status(node).path("logFormat").asInt())
-          .isEqualTo(LogFormatUpgrade.SUPPORTED));
+          .isEqualTo(Feature.HIGHEST_LEVEL));
     }
     serve();
     for (String address : addresses()) {

@@ -3,13 +3,13 @@ package io.synod.integration.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.format.Feature;
 import io.synod.compatibility.Release;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class UpgradeTest {
   private static final String FIRST = "a8a64b76";
   private static final String FIRST_WITH_HOSTS = "a43e2825";
   private static final int CLIENTS = 4;
-  private static final int LATEST = LogFormatUpgrade.SUPPORTED;
+  private static final int LATEST = Feature.HIGHEST_LEVEL;
 
   @TempDir
   private Path directory;

@@ -6,6 +6,7 @@ import com.esotericsoftware.kryo.kryo5.Registration;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.util.DefaultClassResolver;
+import io.synod.api.format.Feature;
 import io.synod.typed.commit.Extensions;
 import io.synod.typed.commit.Transactions;
 import java.lang.reflect.ParameterizedType;
@@ -231,7 +232,7 @@ final class Codec {
    * @throws IllegalArgumentException if the bytes need another version or are malformed
    */
   <T> T decode(Class<T> family, byte[] bytes, int active) {
-    return decode(family, bytes, active, Extension.LOG_FORMAT);
+    return decode(family, bytes, active, Feature.HIGHEST_LEVEL);
   }
 
   /** The same for a command in a log of that format. */

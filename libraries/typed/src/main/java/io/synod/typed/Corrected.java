@@ -1,5 +1,7 @@
 package io.synod.typed;
 
+import io.synod.api.format.Feature;
+
 /**
  * A command of Synod's building blocks whose rule has been corrected. The new rule holds from log
  * format 3 on, when all replicas have it. So a replica that applies its log again, or runs beside
@@ -20,7 +22,8 @@ public interface Corrected<S, R> extends Command<S, R> {
 
   /** Applies any command with the rule that belongs to this version of the log format. */
   static <S, R> R apply(Command<S, R> command, S state, Context context, int logFormat) {
-    return logFormat < 3 && command instanceof Corrected<S, R> corrected
+    return !Feature.CORRECTED_COMMANDS.isIn(logFormat)
+        && command instanceof Corrected<S, R> corrected
         ? corrected.applyAsBefore(state, context) : command.apply(state, context);
   }
 }

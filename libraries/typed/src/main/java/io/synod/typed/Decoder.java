@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
+import io.synod.api.format.Feature;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
@@ -15,7 +16,7 @@ class Decoder extends Input {
   private int version = 1;
 
   Decoder(Kryo kryo, byte[] bytes) {
-    this(kryo, bytes, Extension.LOG_FORMAT);
+    this(kryo, bytes, Feature.HIGHEST_LEVEL);
   }
 
   /** A command among the bytes is from a log of that format. */
@@ -110,7 +111,7 @@ class Decoder extends Input {
   }
 
   void usesExtension() {
-    if (logFormat < Extension.LOG_FORMAT) {
+    if (!Feature.TRANSACTION_EXTENSIONS.isIn(logFormat)) {
       throw new KryoException("an extension in log format " + logFormat);
     }
   }

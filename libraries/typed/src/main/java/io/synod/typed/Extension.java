@@ -8,12 +8,10 @@ import java.lang.annotation.Target;
 /**
  * A field that Synod has added to a record of its own, or a record that it has added to a building
  * block. It is not part of the {@link Layout}, so the stored layouts of applications still fit.
- * Such a field comes last, and is not written while it is empty. Before {@link #LOG_FORMAT} it must
- * stay empty in the state, and a command with an extension is malformed, as at earlier releases.
+ * Such a field comes last, and is not written while it is empty. Below the level of
+ * {@code Feature.TRANSACTION_EXTENSIONS} it must stay empty in the state, and a command with an
+ * extension is malformed, as at earlier releases.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT})
-public @interface Extension {
-  /** From this format of the log on, all replicas know the extensions. */
-  int LOG_FORMAT = 4;
-}
+public @interface Extension {}

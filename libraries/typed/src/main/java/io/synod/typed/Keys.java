@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,6 @@ public final class Keys {
   private static final char SEPARATOR = '/';
   private static final char AFTER_SEPARATOR = SEPARATOR + 1;
   private static final List<String> ALL = List.of("");
-  /** The log format from which all replicas take {@code users/} for {@code users}. */
-  private static final int TRIMMED_SINCE = 4;
 
   private Keys() {}
 
@@ -33,7 +32,7 @@ public final class Keys {
   }
 
   public static List<String> trimmed(List<String> keys, StateMachine.Context log) {
-    return log.logFormat() < TRIMMED_SINCE ? keys : trimmed(keys);
+    return Feature.TRIMMED_KEYS.isIn(log.logFormat()) ? trimmed(keys) : keys;
   }
 
   public static List<String> trimmed(List<String> keys) {

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import java.util.Collections;
@@ -11,9 +12,6 @@ import java.util.Optional;
  * of theirs. Nothing here is replicated. Loop thread only.
  */
 final class OwnRelease {
-  /** The log format from which all replicas compare layouts by the present rules. */
-  private static final int COMPARES_EVENTS_SINCE = 4;
-
   private final Types<?> types;
   private final Layout layout;
   /** The last comparison, which would take too long for each command; null before the first. */
@@ -52,14 +50,14 @@ final class OwnRelease {
 
   /** The layout that this replica writes as the leader: its own, unless that would stop others. */
   Layout proposal(Layout agreed, int active, int logFormat) {
-    StoredTypes scope = logFormat < COMPARES_EVENTS_SINCE
-        ? StoredTypes.FOR_EARLIER_SYNOD : StoredTypes.WITH_EVENTS;
+    StoredTypes scope = Feature.COMPARED_EVENTS.isIn(logFormat)
+        ? StoredTypes.WITH_EVENTS : StoredTypes.FOR_EARLIER_SYNOD;
     return conflicts(agreed, active, scope).isEmpty() ? layout : agreed;
   }
 
   /** Stops a replica that would emit other events. In older logs, events may come and go. */
   void requireSameEvents(Layout agreed, int active, int logFormat) {
-    if (logFormat >= COMPARES_EVENTS_SINCE) {
+    if (Feature.COMPARED_EVENTS.isIn(logFormat)) {
       requireNone(conflicts(agreed, active, StoredTypes.WITH_EVENTS), active);
     }
   }
@@ -98,7 +96,7 @@ final class OwnRelease {
    */
   byte[] event(Object event, int active, int logFormat) {
     byte[] bytes = types.use(codec -> codec.encode(event, active));
-    if (Codec.version(bytes) > active && logFormat >= COMPARES_EVENTS_SINCE) {
+    if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(logFormat)) {
       throw new OlderReleaseException("the event " + event.getClass().getSimpleName() + " "
           + Codec.tooNew(Codec.version(bytes), active)
           + ", so replicas would differ: put it into a new field or a new event, with @Since");

@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
+import io.synod.api.format.Feature;
 import io.synod.api.log.Position;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
@@ -51,8 +52,6 @@ import java.util.stream.Stream;
  * @param <S> the state
  */
 public final class TypedStateMachine<S> implements StateMachine {
-  /** The log format from which all replicas refuse a write to a table in {@code prepare}. */
-  private static final int PREPARE_ONLY_READS_SINCE = 4;
   private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
       + " accepted before; a new check belongs into apply(), from a new version on";
 
@@ -189,7 +188,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   private static Tables.Access access(Command<?, ?> command, Context log) {
     return command instanceof Housekeeping step && step.prepares()
-        && log.logFormat() >= PREPARE_ONLY_READS_SINCE
+        && Feature.READ_ONLY_PREPARE.isIn(log.logFormat())
         ? Tables.Access.PREPARE : Tables.Access.WRITE;
   }
 
@@ -243,7 +242,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private void announce(Announcement announcement, int logFormat) {
-    if (logFormat >= Extension.LOG_FORMAT && guards.holdBackVersion()) {
+    if (Feature.TRANSACTION_EXTENSIONS.isIn(logFormat) && guards.holdBackVersion()) {
       now = now.runs(announcement.replica(), announcement.version()); // the leader activates it
     } else if (agreement.isEmpty()) {
       advance(now.announced(announcement), agreement);
@@ -423,8 +422,8 @@ public final class TypedStateMachine<S> implements StateMachine {
     }
     SnapshotFormat.Encoded whole = snapshots.encode(now, agreement);
     if (besideOlderSynod && whole.beyondContent().isPresent()) {
-      throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"
-          + " only from log format 3 on: upgrade Synod on all members");
+      throw new IllegalStateException(whole.beyondContent().get() + ", and "
+          + Feature.NOTES.refusal("a snapshot that keeps this"));
     }
     Optional<byte[]> plain = whole.beyondContent().isEmpty() && disk.isEmpty()
         ? Optional.of(types.encode(now)) : Optional.empty();

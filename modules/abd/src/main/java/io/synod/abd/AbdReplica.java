@@ -5,6 +5,7 @@ import io.synod.api.abd.AtomicRegisters;
 import io.synod.api.abd.NotTheWriterException;
 import io.synod.api.abd.Tag;
 import io.synod.api.effect.MessageHandler;
+import io.synod.api.format.Formats;
 import io.synod.api.message.AbdMessage;
 import io.synod.api.message.AbdMessage.ReadAck;
 import io.synod.api.message.Labeled;
@@ -112,7 +113,7 @@ public final class AbdReplica implements MessageHandler {
   /** Starts to take part. Sends the first request when the number of this start is on disk. */
   public void start() {
     settings.start(highest > 0);
-    links.start(context, settings::takesPart);
+    links.start(context, Formats.ofPeers((peer, feature) -> settings.takesPart(peer)));
     epoch++;
     context.effects().persist(new DurableRecord.EpochStarted(epoch));
     context.effects().afterSync(() -> {

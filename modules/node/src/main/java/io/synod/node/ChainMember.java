@@ -21,9 +21,6 @@ import java.util.function.Consumer;
  * of peers start the catch-up.
  */
 public final class ChainMember {
-  /** Every release that reads this log format reads a {@link RelayedAccept}. */
-  static final int SINCE_FORMAT = 4;
-
   private final NodeContext context;
   private final LocalAcceptor acceptor;
   private final TotalOrderBroadcast broadcast;

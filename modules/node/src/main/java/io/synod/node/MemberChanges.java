@@ -2,6 +2,7 @@ package io.synod.node;
 
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.event.LayerEventQueue;
+import io.synod.api.format.Formats;
 import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.ReconfigMessage;
@@ -23,7 +24,6 @@ import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.change.ReconfigurationServer;
 import io.synod.reconfig.rules.Suspension;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -52,11 +52,10 @@ public final class MemberChanges {
     this.store = store;
     this.settings = settings;
     this.members = health.members();
-    LogFormatUpgrade formats = replication.formats();
-    this.inspection = new MemberInspection(context, settings.rules(), peers.eras(),
-        id -> formats.peerReads(id, MemberInspection.FORMAT));
+    Formats formats = replication.formats();
+    this.inspection = new MemberInspection(context, settings.rules(), peers.eras(), formats);
     this.coordinator = new ReconfigurationCoordinator(
-        context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind);
+        context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind, formats);
     this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
         coordinator);
     this.client =
@@ -64,7 +63,6 @@ public final class MemberChanges {
             layers.broadcast(), peers.eras(), health.diagnosis()::problem);
     this.automatic = new AutomaticReconfigurer(
         context, layers, peers.eras(), coordinator, peers.detector());
-    coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));
     replication.replica().notes().joining(coordinator::wantedReplicas);
     client.onEvent(events.to(changed -> peers.notices().tell()));
   }

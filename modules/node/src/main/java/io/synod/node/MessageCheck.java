@@ -2,6 +2,7 @@ package io.synod.node;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -168,7 +169,7 @@ final class MessageCheck {
       } else {
         reject(from, forward, "it forwards an entry of " + entry.length + " bytes, which is more"
             + " than " + ReplicationSettings.MAX_COMMAND.key() + " allows here");
-        if (format.getAsInt() >= EntryCheck.TOO_LARGE_SINCE) {
+        if (Feature.TOO_LARGE_ENTRIES.isIn(format.getAsInt())) {
           valid.add(LogEntry.tooLarge(entry, maxCommand));
         }
       }

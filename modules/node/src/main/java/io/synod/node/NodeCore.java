@@ -9,6 +9,8 @@ import io.synod.api.event.BroadcastEvent.ReadIndexAnswered;
 import io.synod.api.event.BroadcastEvent.SnapshotInstalled;
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.event.LayerEventQueue;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.AbdMessage;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -61,6 +63,7 @@ import java.util.Optional;
  */
 public final class NodeCore implements MessageHandler {
   private final LayerEventQueue events = new LayerEventQueue();
+  private final Questions questions = new Questions();
   /** Acceptor, register, consensus, election and broadcast, as the variant has chosen them. */
   private final ProtocolStack layers;
   private final Replication replication;
@@ -81,12 +84,12 @@ public final class NodeCore implements MessageHandler {
   /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
   public NodeCore(ProtocolStack selected, Surroundings around) {
     NodeContext context = selected.context();
-    CommonElection election = new CommonElection(context, selected.election());
+    CommonElection election = new CommonElection(context, selected.election(), questions);
     layers = new ProtocolStack(context, selected.stable(), selected.durable(), selected.quorums(),
         selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
         election, selected.broadcast(), selected.machine(), selected.snapshots());
-    Questions questions = new Questions();
-    replication = new Replication(layers, questions::hasLostStore, around.refusedLimits());
+    replication =
+        new Replication(layers, questions::hasLostStore, around.refusedLimits(), questions);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders(), around.network());
@@ -141,12 +144,8 @@ public final class NodeCore implements MessageHandler {
   public void start(boolean freshStore) {
     settings.checkStore();
     store.cluster().recovered();
-    plugins.start(layers.context(),
-        peer -> replication.formats().peerReads(peer, PluginHost.SINCE_FORMAT),
-        state.snapshots()::applied);
-    links.start(layers.context(), settings::readsLinkMessages);
-    links.relaysThrough(peer -> replication.formats().peerReads(peer, ChainMember.SINCE_FORMAT));
-    replication.replica().awaitsReceiptsOf(settings::readsLinkMessages);
+    plugins.start(layers.context(), questions, state.snapshots()::applied);
+    links.start(layers.context(), questions);
     InstanceId snapshot = state.replayed();
     long epoch = state.nextEpoch();
     members.start();
@@ -384,8 +383,19 @@ public final class NodeCore implements MessageHandler {
     return state;
   }
 
-  /** What lower parts ask of parts that are created after them. No answer changes anything. */
-  private final class Questions implements Peers.Questions {
+  /** What lower parts ask of parts that are created after them. */
+  private final class Questions implements Peers.Questions, Formats {
+    @Override
+    public boolean logHas(Feature feature) {
+      return replication.formats().logHas(feature);
+    }
+
+    @Override
+    public boolean peerReads(NodeId peer, Feature feature) {
+      return feature == Feature.LINK_PROBES ? settings.readsLinkMessages(peer)
+          : replication.formats().peerReads(peer, feature);
+    }
+
     @Override
     public Map<NodeId, Incarnation> seenStores() {
       return store.seenStores();

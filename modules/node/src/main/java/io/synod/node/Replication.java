@@ -1,6 +1,8 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -53,26 +55,27 @@ public final class Replication {
 
   /** {@code hasLostStore} says whether a member has started with a new store. */
   Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
-      Function<Limits, Optional<String>> refusedLimits) {
+      Function<Limits, Optional<String>> refusedLimits, Formats ofNode) {
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.machine = layers.machine();
     this.digests = new LogDigests(layers.context().settings());
     this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
-        () -> time().nowMillis(), layers.configurations()::learners);
+        () -> time().nowMillis(), layers.configurations()::learners, ofNode);
     this.applied = new AppliedLog(
         layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
     this.deletions = new ForwardedDeletions(layers.machine());
     this.feed = replica.feed(applied);
     this.verifier = replica.verifier(layers.machine(), layers.snapshots());
     this.formats = new LogFormatUpgrade(layers.context(), layers.configurations()::eras,
-        layers.broadcast(), replica::format, replica::cluster, LogFormatUpgrade.SUPPORTED);
+        layers.broadcast(), replica::format, replica::cluster, Feature.HIGHEST_LEVEL);
     this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
     replica.countDeletionsWhile(layers.snapshots()::isDiskFull);
     replica.limits().refusalReason(refusedLimits);
     replica.holdFirstReadsWhile(time::isMissingInLog);
     FailureDetector peers = new FailureDetector(context, broadcast);
-    replica.notes().expectedOf(peer -> !peers.isSilent(peer) && !formats.runsEarlierRelease(peer));
+    replica.notes().expectedOf(
+        peer -> !peers.isSilent(peer) && !formats.peerLacks(peer, Feature.VERSION_NOTES));
     layers.broadcast().timeFrom(time);
     layers.broadcast().keepLogWhile(replica::waitsForSkip);
   }

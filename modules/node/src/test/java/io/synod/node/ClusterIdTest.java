@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
@@ -31,7 +32,6 @@ import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
@@ -56,7 +56,7 @@ class ClusterIdTest {
   private final Map<String, Node> running = new TreeMap<>();
   private Configuration founders = LayerHarness.THREE;
   /** With 3, the nodes take each other for an earlier release, and so decide no id. */
-  private int format = LogFormatUpgrade.SUPPORTED;
+  private int format = Feature.HIGHEST_LEVEL;
 
   private final class Node implements PeerNetwork {
     private final NodeId id;

@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Formats;
 import io.synod.api.message.LinkMessage.Arriving;
 import io.synod.api.message.LinkMessage.Echo;
 import io.synod.api.message.LinkMessage.Probe;
@@ -29,7 +30,8 @@ class LinkWatchTest {
 
   @BeforeEach
   void start() {
-    links.start(harness.context(Settings.DEFAULTS), N2::equals);
+    links.start(harness.context(Settings.DEFAULTS),
+        Formats.ofPeers((peer, feature) -> peer.equals(N2)));
   }
 
   private void receivesFor(int millis) {

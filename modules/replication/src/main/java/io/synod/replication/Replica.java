@@ -2,6 +2,8 @@ package io.synod.replication;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Snapshots;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.message.ReplicationMessage;
@@ -43,7 +45,6 @@ import io.synod.replication.feed.AppliedLog;
 import io.synod.replication.feed.LogFeed;
 import io.synod.replication.feed.StatePages;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogDigests;
@@ -113,14 +114,14 @@ public final class Replica implements ReplicatedStateMachine {
   /** {@code now} estimates the current log time. */
   public Replica(
       NodeContext context, TotalOrderBroadcast broadcast, StateMachine machine,
-      LongSupplier now, Supplier<Collection<NodeId>> members) {
+      LongSupplier now, Supplier<Collection<NodeId>> members, Formats formats) {
     Settings settings = context.settings();
     this.context = context;
     this.broadcast = broadcast;
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
     this.forwarder = new LeaderForwarder(context, broadcast);
-    this.receipts = new ForwardReceipts(context, broadcast, forwarder);
+    this.receipts = new ForwardReceipts(context, broadcast, forwarder, formats);
     SessionTable sessions = new SessionTable();
     this.openings = new PendingSessions(
         context.random(), this::applied, forwarder, this::retransmission);
@@ -155,11 +156,6 @@ public final class Replica implements ReplicatedStateMachine {
 
   private Retransmission ofCommands(Runnable resend) {
     return retransmission(resend).unless(receipts::areUnderWay);
-  }
-
-  /** Sets which nodes can say when the commands that they got are decided. */
-  public void awaitsReceiptsOf(Predicate<NodeId> leaders) {
-    receipts.givenBy(leaders);
   }
 
   /** Sets what tells a new leader that its log may lack the time after a deadline. */
@@ -275,7 +271,7 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void withdraw(long session, long sequence, long answered, SessionListener then) {
-    if (refusal.isPresent() || applier.logFormat() < EntryCheck.WITHDRAWAL_SINCE) {
+    if (refusal.isPresent() || !Feature.WITHDRAWALS.isIn(applier.logFormat())) {
       then.refused(sequence, refusal.isEmpty());
     } else {
       clients.withdraw(session, sequence, answered, deadline(), then);

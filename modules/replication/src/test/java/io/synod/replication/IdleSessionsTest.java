@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Formats;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
@@ -29,7 +30,8 @@ class IdleSessionsTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private long millis = 1;
   private final Replica replica = new Replica(harness.context(Settings.DEFAULTS), broadcast,
-      new ListMachine(), () -> millis, LayerHarness.THREE::learners);
+      new ListMachine(), () -> millis, LayerHarness.THREE::learners,
+      Formats.ofPeers((peer, feature) -> false));
   private final List<String> heard = new ArrayList<>();
   private final SessionListener client = new SessionListener() {
     @Override

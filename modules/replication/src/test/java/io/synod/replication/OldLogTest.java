@@ -5,6 +5,7 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Formats;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
@@ -47,7 +48,8 @@ class OldLogTest {
     private final Replica replica = new Replica(
         new LayerHarness().context(
             Settings.DEFAULTS.with(ReplicationSettings.SESSION_TIMEOUT, Duration.ofSeconds(10))),
-        new FakeBroadcast(), machine, () -> 0, List::of);
+        new FakeBroadcast(), machine, () -> 0, List::of,
+        Formats.ofPeers((peer, feature) -> false));
 
     Copy() {
       replica.start();

@@ -2,6 +2,8 @@ package io.synod.retransmission;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Links;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
 import io.synod.api.message.LinkMessage;
@@ -15,7 +17,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.retransmission.PeerFacts.Link;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /**
  * Tells a slow link from a lost message. A link is <em>busy</em> while either side receives parts
@@ -40,30 +41,29 @@ public final class LinkWatch implements Links {
   private FailureDetector detector;
   /** Null before the start. */
   private NodeContext context;
-  private Predicate<NodeId> takesPart = peer -> false;
-  private Predicate<NodeId> relays = peer -> false;
+  /** Null before the start. */
+  private Formats formats;
 
   /** The watch in these effects. If they have none, a new one, which no layer asks. */
   public static LinkWatch of(NodeContext context) {
     return context.effects().links() instanceof LinkWatch watch ? watch : new LinkWatch();
   }
 
-  /** {@code reads} says whether a peer is known to read a {@link LinkMessage}. */
-  public void start(NodeContext node, Predicate<NodeId> reads) {
+  /** The effects of a node exist before the node, so the watch gets these only now. */
+  public void start(NodeContext node, Formats ofNode) {
     context = node;
     PeerRecords table = records(node.clock());
     detector = new FailureDetector(node, table, table::sinceReport);
-    takesPart = reads;
+    formats = ofNode;
   }
 
-  /** {@code reads} says whether a peer is known to read a {@link RelayedAccept}. */
-  public void relaysThrough(Predicate<NodeId> reads) {
-    relays = reads;
+  private boolean takesPart(NodeId peer) {
+    return formats.peerReads(peer, Feature.LINK_PROBES);
   }
 
   /** Whether that peer can be part of a chain. If that is not known, it may be asked. */
   public boolean canRelay(NodeId peer) {
-    return relays.test(peer);
+    return context != null && formats.peerReads(peer, Feature.CHAIN);
   }
 
   PeerRecords records(Clock clock) {
@@ -102,7 +102,7 @@ public final class LinkWatch implements Links {
     Link link = link(from);
     if (message instanceof Arriving) {
       link.arriving().mark();
-      if (takesPart.test(from)) {
+      if (takesPart(from)) {
         context.effects().sendNow(from, new Receiving());
       }
     } else if (message instanceof Receiving) {
@@ -118,7 +118,7 @@ public final class LinkWatch implements Links {
 
   @Override
   public boolean isUnderWay(NodeId peer, long sentNanos) {
-    if (context == null || link(peer).echoed().isFrom(sentNanos) || !takesPart.test(peer)) {
+    if (context == null || link(peer).echoed().isFrom(sentNanos) || !takesPart(peer)) {
       return false;
     }
     Link link = link(peer);
@@ -134,7 +134,7 @@ public final class LinkWatch implements Links {
    * asked. A peer whose release gives no such answer counts as reached.
    */
   public boolean hasReached(NodeId peer, long sinceNanos) {
-    if (context == null || !takesPart.test(peer) || link(peer).echoed().isFrom(sinceNanos)) {
+    if (context == null || !takesPart(peer) || link(peer).echoed().isFrom(sinceNanos)) {
       return true;
     }
     probe(peer, link(peer));
@@ -165,7 +165,7 @@ public final class LinkWatch implements Links {
 
   /** Whether a message to that peer would probably have to wait behind a large one. */
   public boolean isSendingTo(NodeId peer) {
-    return context != null && isSending(peer) && takesPart.test(peer);
+    return context != null && isSending(peer) && takesPart(peer);
   }
 
   private boolean isSending(NodeId peer) {

@@ -1,6 +1,8 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.ReconfigMessage.InspectMaster;
 import io.synod.api.message.ReconfigMessage.MasterInspected;
 import io.synod.api.model.Authority;
@@ -17,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Finds out whether the authority of a cluster can change now: all members must read eras that name
@@ -34,9 +34,8 @@ public final class MasterInspection {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final WeakLeaderElection election;
+  private final Formats formats;
   private final Map<Long, Round> rounds = new TreeMap<>();
-  private BooleanSupplier logHasFormat = () -> false;
-  private Predicate<NodeId> peerHasFormat = id -> false;
 
   /** {@code troubles} has the last answer of each node that has not said yes. */
   private record Round(
@@ -44,16 +43,11 @@ public final class MasterInspection {
       Consumer<List<String>> then) {}
 
   MasterInspection(NodeContext context, ConfigurationSource configurations,
-      WeakLeaderElection election) {
+      WeakLeaderElection election, Formats formats) {
     this.context = context;
     this.configurations = configurations;
     this.election = election;
-  }
-
-  /** Whether the log, and whether a peer, has log format 3. Set once, before the start. */
-  public void formats(BooleanSupplier log, Predicate<NodeId> peer) {
-    logHasFormat = log;
-    peerHasFormat = peer;
+    this.formats = formats;
   }
 
   /**
@@ -87,18 +81,18 @@ public final class MasterInspection {
     if (round == null || finishes(number, round)) {
       return;
     }
-    round.troubles().keySet().stream().filter(peerHasFormat).forEach(
-        id -> context.effects().sendNow(id, new InspectMaster(number, round.registered())));
+    round.troubles().keySet().stream()
+        .filter(id -> formats.peerReads(id, Feature.MASTER_INSPECTION)).forEach(
+            id -> context.effects().sendNow(id, new InspectMaster(number, round.registered())));
     TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, () -> ask(number));
   }
 
   private boolean finishes(long number, Round round) {
     List<String> reasons = new ArrayList<>();
     // An auxiliary has no log. The leader checks again.
-    if (!logHasFormat.getAsBoolean()
+    if (!formats.logHas(Feature.ERA_AUTHORITY)
         && !configurations.activeConfiguration().isAuxiliary(context.self())) {
-      reasons.add("a change of synod.reconfig needs log format 3, which the cluster gets when all"
-          + " its nodes run, with a release that has it (see docs/compatibility.md)");
+      reasons.add(Feature.ERA_AUTHORITY.refusal("a change of synod.reconfig"));
     } else {
       round.troubles().forEach((id, trouble) -> reasons.add("at " + id + ": " + trouble));
     }

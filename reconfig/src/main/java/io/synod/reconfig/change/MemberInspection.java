@@ -1,5 +1,7 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.ReconfigMessage.ConfigurationInspected;
 import io.synod.api.message.ReconfigMessage.InspectConfiguration;
 import io.synod.api.model.Configuration;
@@ -21,15 +23,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Collects the verdicts of the members on a configuration, because each has its own jars and its
  * own file. Changes nothing. Loop thread only.
  */
 public final class MemberInspection {
-  /** The log format that added the question. */
-  public static final int FORMAT = 4;
   /** Every release has the quorum plugins with these names, so no member can lack them. */
   private static final List<String> ALWAYS_INSTALLED = List.of(
       "majority", "all", "flexible", "weighted", "grid", "explicit", "cheap", "diskless");
@@ -38,7 +37,7 @@ public final class MemberInspection {
   private final NodeContext context;
   private final ConfigurationRules rules;
   private final ActiveConfiguration tracker;
-  private final Predicate<NodeId> readsQuestion;
+  private final Formats formats;
   private final Map<Long, Round> rounds = new TreeMap<>();
 
   /** One question to all who must answer it. */
@@ -64,7 +63,7 @@ public final class MemberInspection {
 
     private void ask() {
       if (rounds.containsKey(question.number()) && !finishes()) {
-        unanswered.stream().filter(readsQuestion)
+        unanswered.stream().filter(id -> formats.peerReads(id, Feature.MEMBER_INSPECTION))
             .forEach(id -> context.effects().sendNow(id, question));
         TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, this::ask);
       }
@@ -109,13 +108,12 @@ public final class MemberInspection {
     }
   }
 
-  /** {@code readsQuestion} says whether a peer is known to have {@link #FORMAT}. */
   public MemberInspection(NodeContext context, ConfigurationRules rules,
-      ActiveConfiguration tracker, Predicate<NodeId> readsQuestion) {
+      ActiveConfiguration tracker, Formats formats) {
     this.context = context;
     this.rules = rules;
     this.tracker = tracker;
-    this.readsQuestion = readsQuestion;
+    this.formats = formats;
   }
 
   /** The rules with the plugins of this node. */

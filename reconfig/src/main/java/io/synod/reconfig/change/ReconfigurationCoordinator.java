@@ -7,6 +7,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.format.Formats;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
@@ -122,7 +123,7 @@ public final class ReconfigurationCoordinator {
   /** {@code leftBehind} names the processes that lack votes which passive acceptors deleted. */
   public ReconfigurationCoordinator(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      MemberInspection members, Predicate<NodeId> leftBehind) {
+      MemberInspection members, Predicate<NodeId> leftBehind, Formats formats) {
     this.members = members;
     this.leftBehind = leftBehind;
     this.context = context;
@@ -133,7 +134,7 @@ public final class ReconfigurationCoordinator {
     this.tracker = tracker;
     this.decided = new DecidedChanges(context, layers.configurations(), layers.quorums(), tracker,
         this::answers);
-    this.inspection = new MasterInspection(context, layers.configurations(), layers.election());
+    this.inspection = new MasterInspection(context, configurations, election, formats);
   }
 
   /** Checks the master before the authority changes. */

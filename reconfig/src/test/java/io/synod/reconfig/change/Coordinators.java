@@ -1,5 +1,6 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.format.Formats;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -21,7 +22,8 @@ final class Coordinators {
       ActiveConfiguration tracker, Predicate<NodeId> leftBehind) {
     ConfigurationRules rules = new ConfigurationRules(
         layers.quorums(), NodeTraits.of(Map.of(), context.settings()).running(layers));
+    Formats formats = Formats.ofPeers((peer, feature) -> true);
     return new ReconfigurationCoordinator(context, layers, tracker,
-        new MemberInspection(context, rules, tracker, id -> true), leftBehind);
+        new MemberInspection(context, rules, tracker, formats), leftBehind, formats);
   }
 }

@@ -11,6 +11,8 @@ import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.LayerEventQueue;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
@@ -103,7 +105,7 @@ final class MeteredNode implements Effects {
         acceptor, register, consensus, null, broadcast, null, snapshots);
     votes = new FollowerVoteCounter(self.id(), acceptor::currentBallot, broadcast, given.quorums());
     chain = new ChainMember(layers.context(), layers.acceptor(), layers.broadcast());
-    links.relaysThrough(peer -> true);
+    links.start(layers.context(), Formats.ofPeers((peer, feature) -> feature == Feature.CHAIN));
   }
 
   void start() {

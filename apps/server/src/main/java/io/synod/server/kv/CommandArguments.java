@@ -1,5 +1,6 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -28,8 +29,8 @@ final class CommandArguments {
     logFormat = version;
   }
 
-  int logFormat() {
-    return logFormat;
+  boolean logHas(Feature feature) {
+    return feature.isIn(logFormat);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.Limits;
 import io.synod.legacy.OldLog;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ final class CommandRunner {
   private static final long RESULTS_COPIED = 4;
   /** The part of the limit that ONCE may use in addition, to record deletions. */
   private static final int EXTRA_PART = 16;
-
 
   private interface Handler {
     void run(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError;
@@ -95,7 +95,7 @@ final class CommandRunner {
     for (CommandArguments reader : readers) {
       reader.logFormat(Math.max(1, logFormat)); // the old log has the same commands
     }
-    if (logFormat > 1) {
+    if (Feature.MORE_KEY_VALUE_COMMANDS.isIn(logFormat)) {
       store.countChanges();
     }
     store.scanAs(Scans.inLog(logFormat, current));

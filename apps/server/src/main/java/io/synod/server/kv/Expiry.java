@@ -1,5 +1,6 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.StateMachine;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -10,8 +11,6 @@ import java.util.Optional;
  * rest. Neither removes so many that the node would pause.
  */
 record Expiry(KeyValueStore store, IdempotencyTable once) {
-  /** Replicas of earlier log formats ignore the notes, and remove a fixed number. */
-  private static final int KEEPS_UP_SINCE = 4;
   private static final int BY_COMMAND = 256;
   /** Giving a key a deadline takes at least so many bytes of a command. */
   private static final int BYTES_PER_KEY = 8;
@@ -23,15 +22,16 @@ record Expiry(KeyValueStore store, IdempotencyTable once) {
 
   /** {@code full} says that there is hardly any space left. */
   void beforeCommand(long time, int logFormat, int commandBytes, boolean full) {
-    int forSize =
-        logFormat < KEEPS_UP_SINCE ? 0 : Math.min(MOST_FOR_SIZE, commandBytes / BYTES_PER_KEY);
+    int forSize = Feature.PROMPT_EXPIRY.isIn(logFormat)
+        ? Math.min(MOST_FOR_SIZE, commandBytes / BYTES_PER_KEY) : 0;
     store.advance(time);
     remove(store.now(), full ? FOR_ROOM : Math.max(BY_COMMAND, forSize));
   }
 
   Optional<byte[]> note(StateMachine.Cluster cluster) {
     long time = cluster.timeMillis();
-    boolean due = cluster.leads() && cluster.logFormat() >= KEEPS_UP_SINCE
+    // At a lower level, replicas ignore the note and remove a fixed number.
+    boolean due = cluster.leads() && Feature.PROMPT_EXPIRY.isIn(cluster.logFormat())
         && !store.entries().expired(time, 1).isEmpty();
     return due ? Optional.of(ByteBuffer.allocate(1 + Long.BYTES).put(NOTE).putLong(time).array())
         : Optional.empty();

@@ -1,5 +1,7 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
+
 /** The commands on keys, such as DEL, EXPIRE and SCAN. */
 final class KeyCommands {
   private static final long SECOND = 1000;
@@ -81,7 +83,8 @@ final class KeyCommands {
     ByteArrayKey key = arguments.key(0);
     Entry entry = store.get(key);
     // Releases that know only the first log format ignore the option if there is no key.
-    boolean reads = arguments.count() > 2 && (entry != null || arguments.logFormat() > 1);
+    boolean reads = arguments.count() > 2
+        && (entry != null || arguments.logHas(Feature.MORE_KEY_VALUE_COMMANDS));
     boolean wanted = !reads || allows(arguments, entry, deadline);
     if (entry != null && wanted) {
       store.put(key, entry.until(deadline));

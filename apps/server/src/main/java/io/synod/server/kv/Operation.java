@@ -1,5 +1,6 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
 import java.util.Locale;
 
 /**
@@ -121,7 +122,7 @@ public enum Operation {
    * releases may apply the log, so the operation is a malformed command at all replicas.
    */
   public int logFormat() {
-    return code < FIRST_OF_FORMAT_2 ? 1 : 2;
+    return code < FIRST_OF_FORMAT_2 ? 1 : Feature.MORE_KEY_VALUE_COMMANDS.level();
   }
 
   /** Whether this number of arguments, without the name, is allowed. */

@@ -1,5 +1,6 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.Limits;
 
 /** The rules for KEYS, SCAN and DIGEST, during which a node does nothing else. */
@@ -14,11 +15,9 @@ enum Scans {
   /** As {@link KeyValueStore#bytes} counts them. A disk reads them within an election timeout. */
   static final long MAX_BYTES = 128L << 20;
 
-  private static final int SORTED_SINCE = 3;
-
   /** Replicas in the heap and on disk must agree, so only what the log says can decide. */
   static Scans inLog(int logFormat, Limits limits) {
-    return logFormat < SORTED_SINCE ? FREE
+    return !Feature.SORTED_SCANS.isIn(logFormat) ? FREE
         : limits.dataBytes() > Limits.DEFAULT.dataBytes() ? LIMITED : SORTED;
   }
 

@@ -1,5 +1,7 @@
 package io.synod.server.kv;
 
+import io.synod.api.format.Feature;
+
 /** The options that set the end of a key: after a time, or at a time since 1970. */
 enum TimeOption {
   EX(1000, false),
@@ -22,7 +24,7 @@ enum TimeOption {
     for (TimeOption option : ALL) {
       // Releases that know only the first log format refuse a time since 1970.
       if (arguments.is(index, option.name())
-          && (!option.absolute || arguments.logFormat() > 1)) {
+          && (!option.absolute || arguments.logHas(Feature.MORE_KEY_VALUE_COMMANDS))) {
         return option;
       }
     }

@@ -1,6 +1,7 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import io.synod.api.format.Feature;
 import io.synod.api.replication.ReadMode;
 import io.synod.security.Accounts;
 import io.synod.security.Role;
@@ -277,8 +278,8 @@ final class LocalCommands {
       return true;
     }
     if (!session.supports(inner)) {
-      session.answer(Reply.error("UNAVAILABLE nothing was done: " + inner.name()
-          + " can be used when all nodes run this release"));
+      session.answer(Reply.error("UNAVAILABLE nothing was done: "
+          + Feature.refusal(inner.name(), inner.logFormat())));
       return true;
     }
     byte[] nested = RespSession.encode(inner.operation(), parser, in, ONCE_COMMAND);

@@ -1,6 +1,7 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import io.synod.api.format.Feature;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
@@ -324,8 +325,8 @@ final class RespSession {
     if (sender.service().isNew() && mayWait(config.timeoutNanos())) {
       return false;
     }
-    refuse("UNAVAILABLE nothing was done: " + command.name()
-        + " can be used when all nodes run this release");
+    refuse("UNAVAILABLE nothing was done: "
+        + Feature.refusal(command.name(), command.logFormat()));
     return true;
   }
 

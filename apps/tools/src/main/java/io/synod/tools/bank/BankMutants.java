@@ -1,5 +1,6 @@
 package io.synod.tools.bank;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.StateMachine;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 /** The sabotages of the typed code. */
 public final class BankMutants {
   /** The last log format in which {@code prepare} may write to a table. */
-  static final int CARELESS_FORMAT = 3;
+  private static final int CARELESS_FORMAT = Feature.READ_ONLY_PREPARE.level() - 1;
 
   private BankMutants() {}
 

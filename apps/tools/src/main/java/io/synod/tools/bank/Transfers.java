@@ -1,5 +1,6 @@
 package io.synod.tools.bank;
 
+import io.synod.api.format.Feature;
 import io.synod.testkit.simulator.program.Network;
 import io.synod.testkit.simulator.program.TransferLinks;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -99,7 +100,7 @@ final class Transfers implements Activity {
     names.forEach(name -> parts.put(name, new Bank.Book(number, anyAccount(),
         parts.isEmpty() ? -amount * (names.size() - 1) : amount)));
     String first = names.get(0);
-    if (random.chance(0.1) && logFormats.applyAsInt(first) > BankMutants.CARELESS_FORMAT) {
+    if (random.chance(0.1) && Feature.READ_ONLY_PREPARE.isIn(logFormats.applyAsInt(first))) {
       parts.put(first, new Bank.Careless(number));
     } else if (names.size() == 1) {
       parts.put(first, new Bank.Move(new Bank.Book(number, anyAccount(), -amount), anyAccount()));

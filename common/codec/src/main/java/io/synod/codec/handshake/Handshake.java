@@ -1,5 +1,6 @@
 package io.synod.codec.handshake;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -95,7 +96,6 @@ public final class Handshake {
       this(version, incarnation, maxFrame, id, refusal, Optional.of(ClusterId.NONE));
     }
 
-
     /** A refusal that tells nothing about the node. */
     public static Answer anonymous(String refusal) {
       return new Answer(MAX_VERSION, 0, MAX_FRAME, "", refusal);
@@ -108,8 +108,8 @@ public final class Handshake {
     /** Why the listener will not take the caller's messages, even if it accepts the connection. */
     public Optional<String> mismatch(NodeId listener, NodeId caller, ClusterId callers) {
       if (clusterId.isEmpty() && callers.isKnown() && refusal.isEmpty()) {
-        return Optional.of(listener + " runs a release that cannot read log format 4, which this"
-            + " cluster uses: upgrade it");
+        return Optional.of(listener + " runs a release that cannot run level "
+            + Feature.CLUSTER_ID.level() + ", which this cluster uses: upgrade it");
       }
       return clusterId.filter(callers::contradicts)
           .map(its -> otherCluster(listener, its, caller.name(), callers));

@@ -1,5 +1,6 @@
 package io.synod.typed.cache;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.Command;
@@ -18,7 +19,6 @@ import java.util.Optional;
 public final class LeaseTimer {
   /** The leases are searched so often in one duration, and end later by at most this share. */
   private static final int STEPS = 20;
-  private static final int FIRST_FORMAT_WITH_NOTES = 3;
 
   private final Leases leases;
   private final Leases.Terms terms;
@@ -40,9 +40,9 @@ public final class LeaseTimer {
   /** Called before each command. Rejects the request for a lease that no note could end. */
   public void before(Command<?, ?> command, StateMachine.Context log) {
     restoredAt = log.tokenFloor();
-    if (command instanceof LeaseCommands.Acquire && log.logFormat() < FIRST_FORMAT_WITH_NOTES) {
+    if (command instanceof LeaseCommands.Acquire && !Feature.NOTES.isIn(log.logFormat())) {
       throw new CommandRejectedException("there are no leases until each member has been started"
-          + " with a release of Synod that has log format " + FIRST_FORMAT_WITH_NOTES);
+          + " with a release of Synod that has log format " + Feature.NOTES.level());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.synod.typed.commit;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.Context;
@@ -108,7 +109,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
   }
 
   static boolean isExtended(StateMachine.Context log) {
-    return log.logFormat() >= Extension.LOG_FORMAT;
+    return Feature.TRANSACTION_EXTENSIONS.isIn(log.logFormat());
   }
 
   /** Empty if the group can still vote. Its first vote is final. */

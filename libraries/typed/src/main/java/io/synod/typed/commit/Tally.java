@@ -1,8 +1,8 @@
 package io.synod.typed.commit;
 
+import io.synod.api.format.Feature;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
-import io.synod.typed.Extension;
 import io.synod.typed.RequestFailedException.Kind;
 import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
@@ -96,8 +96,8 @@ final class Tally {
         boolean early = parts.get(group).size() > 1 && Requests.isMalformed(failed);
         failures.add(early ? Kind.UNAVAILABLE : failed.kind());
         return Optional.of(Vote.of(Phase.ABORTED, failed.getMessage() + (early
-            ? ". Several parts for one group need log format " + Extension.LOG_FORMAT
-                + ": start all its members with this release of Synod" : "")));
+            ? ". " + Feature.TRANSACTION_EXTENSIONS.refusal("A second part for one group")
+            : "")));
       }
     }
     return Optional.empty();

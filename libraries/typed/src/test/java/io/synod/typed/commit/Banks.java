@@ -3,6 +3,7 @@ package io.synod.typed.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.model.ClusterId;
@@ -16,7 +17,6 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
-import io.synod.typed.Extension;
 import io.synod.typed.Query;
 import io.synod.typed.RequestFailedException;
 import io.synod.typed.Requests;
@@ -93,7 +93,7 @@ final class Banks implements Surroundings {
 
   final class Group {
     final TypedStateMachine<Bank> machine = Bank.machine();
-    int logFormat = Extension.LOG_FORMAT;
+    int logFormat = Feature.HIGHEST_LEVEL;
     /** The silent one keeps version 2 from becoming active. */
     List<NodeId> replicas = List.of(NodeId.of("n1"), NodeId.of("silent"));
     long ahead;

@@ -2,7 +2,7 @@ package io.synod.typed.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.typed.Extension;
+import io.synod.api.format.Feature;
 import io.synod.typed.RequestFailedException.Kind;
 import io.synod.typed.Requests;
 import io.synod.typed.Table;
@@ -92,7 +92,7 @@ class OwnFinisherTest {
   @Test
   void theClientWaitsForTheLogFormatOfANewGroup() {
     banks.west.logFormat = 1;
-    banks.after(100, () -> banks.west.logFormat = Extension.LOG_FORMAT);
+    banks.after(100, () -> banks.west.logFormat = Feature.HIGHEST_LEVEL);
     transfer(1, banks.west, 0);
     assertThat(inTheEast()).isEqualTo(new Counts(0, 0));
   }

@@ -4,8 +4,8 @@ import static io.synod.typed.commit.Banks.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.UnskippableCommandException;
-import io.synod.typed.Extension;
 import io.synod.typed.RequestFailedException.Kind;
 import io.synod.typed.cache.LeaseClients;
 import io.synod.typed.commit.Bank.Audit;
@@ -130,7 +130,7 @@ class PartsTest {
     east.logFormat = logFormat;
     TransactionId id = banks.lock(new Book("ann", -100));
     east.restore(east.snapshot());
-    east.logFormat = Extension.LOG_FORMAT;
+    east.logFormat = Feature.HIGHEST_LEVEL;
     east.replicas = east.replicas.subList(0, 1);
     IntStream.range(0, 5).forEach(note -> east.query(new Transactions.Summarize()));
 

@@ -2,6 +2,8 @@ package io.synod.node.leader;
 
 import io.synod.api.effect.Effects;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.message.ElectionMessage.Recovered;
@@ -21,7 +23,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The election of a node as the other layers see it. Usually that is the configured one. Two
@@ -46,9 +47,9 @@ public final class CommonElection implements WeakLeaderElection {
 
   private final NodeContext context;
   private final WeakLeaderElection own;
+  private final Formats formats;
   private final Map<NodeId, Long> saidDiffers = new TreeMap<>();
   private Function<NodeContext, WeakLeaderElection> factory;
-  private Predicate<NodeId> reads;
   private Consumer<Optional<NodeId>> listener = leader -> {};
   private Optional<NodeId> reported = Optional.empty();
   private Configuration members;
@@ -60,18 +61,17 @@ public final class CommonElection implements WeakLeaderElection {
   /** Null while the configured election counts. */
   private Run common;
 
-  public CommonElection(NodeContext context, WeakLeaderElection own) {
+  public CommonElection(NodeContext context, WeakLeaderElection own, Formats formats) {
     this.context = context;
     this.own = own;
+    this.formats = formats;
     this.members = context.initialConfiguration();
     this.quietUntil = context.clock().nanos();
   }
 
-  /** Sets what creates the common election, and which peers can read its messages. */
-  public void prepare(
-      Function<NodeContext, WeakLeaderElection> creates, Predicate<NodeId> peerReads) {
+  /** Sets what creates the common election. */
+  public void prepare(Function<NodeContext, WeakLeaderElection> creates) {
     factory = creates;
-    reads = peerReads;
   }
 
   /** Whether this node knows a member with another election; called at least every second. */
@@ -263,7 +263,7 @@ public final class CommonElection implements WeakLeaderElection {
 
     @Override
     public void sendNow(NodeId to, Message message) {
-      if (reads.test(to)) {
+      if (formats.peerReads(to, Feature.PEER_SETTINGS)) {
         context.effects().sendNow(to, message instanceof Alive alive
             ? new CommonHeartbeat(alive, false, differs)
             : new CommonHeartbeat(

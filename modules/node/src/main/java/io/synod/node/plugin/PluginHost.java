@@ -4,21 +4,18 @@ import io.synod.api.effect.EventLog;
 import io.synod.api.effect.PluginMessages;
 import io.synod.api.effect.PluginRecords;
 import io.synod.api.effect.PluginServices;
+import io.synod.api.format.Formats;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 
 /**
  * The messages and records of the plugins of one node, from a start to a crash. Plugins find it in
  * their effects while the layers are created; the node drives it. Loop thread only.
  */
 public final class PluginHost implements PluginServices {
-  /** The log format that has added the messages and records of plugins. */
-  public static final int SINCE_FORMAT = 3;
-
   private final PluginMailbox mailbox = new PluginMailbox();
   private final PluginStore store = new PluginStore();
 
@@ -46,18 +43,17 @@ public final class PluginHost implements PluginServices {
 
   /** As the other method, for a test in which all nodes run this release; it gets the warnings. */
   public void start(NodeContext context, EventLog log) {
-    mailbox.start(context, log, peer -> true);
+    mailbox.start(context, log, Formats.ofPeers((peer, feature) -> true));
     store.start(context.effects(), bytes -> {});
   }
 
   /**
    * All records are replayed: plugins may send and store from now on.
    *
-   * @param reads whether a peer is known to read the messages of plugins
    * @param written is told by how many bytes each change makes the journal grow
    */
-  public void start(NodeContext context, Predicate<NodeId> reads, IntConsumer written) {
-    mailbox.start(context, context.log(), reads);
+  public void start(NodeContext context, Formats formats, IntConsumer written) {
+    mailbox.start(context, context.log(), formats);
     store.start(context.effects(), written);
   }
 

@@ -2,6 +2,8 @@ package io.synod.node.plugin;
 
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.PluginMessages;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
@@ -15,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Sends the messages of plugins, and passes received ones to their plugin. An earlier release
@@ -37,7 +38,7 @@ final class PluginMailbox {
   /** Null until the start. */
   private NodeContext context;
   private EventLog log;
-  private Predicate<NodeId> reads;
+  private Formats formats;
 
   private record Outgoing(PluginMessage message, boolean afterSync, long atNanos) {}
 
@@ -50,15 +51,15 @@ final class PluginMailbox {
     return channel;
   }
 
-  void start(NodeContext started, EventLog warnings, Predicate<NodeId> peerReads) {
+  void start(NodeContext started, EventLog warnings, Formats ofNode) {
     context = started;
     log = warnings;
-    reads = peerReads;
+    formats = ofNode;
   }
 
   /** Sends what has waited for this peer, if it can read it. */
   void release(NodeId peer) {
-    if (held.containsKey(peer) && reads.test(peer)) {
+    if (held.containsKey(peer) && formats.peerReads(peer, Feature.PLUGIN_MESSAGES)) {
       long now = context.clock().nanos();
       held.remove(peer).messages.stream().filter(each -> now - each.atNanos() <= HOLD_NANOS)
           .forEach(each -> transmit(peer, each));
@@ -126,7 +127,7 @@ final class PluginMailbox {
       }
       Outgoing outgoing = new Outgoing(
           new PluginMessage(plugin, bytes.clone()), afterSync, context.clock().nanos());
-      if (reads.test(to)) {
+      if (formats.peerReads(to, Feature.PLUGIN_MESSAGES)) {
         release(to);
         transmit(to, outgoing);
       } else {

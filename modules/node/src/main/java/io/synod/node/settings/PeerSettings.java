@@ -1,12 +1,13 @@
 package io.synod.node.settings;
 
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.StoreCheckMessage.RunningSettings;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +24,12 @@ import java.util.function.Predicate;
  * and no quorum. Loop thread only.
  */
 public final class PeerSettings {
-  /** The log format that added the messages about settings. */
-  public static final int FORMAT = 3;
-
   /** A key with different values here and at a peer. */
   record Difference(String key, String own, NodeId peer, String theirs) {}
 
   private final ConfigurationSource configurations;
   private final NodeContext context;
-  private final LogFormatUpgrade formats;
+  private final Formats formats;
   private final Predicate<NodeId> hears;
   private final Map<String, String> ownValues;
   private final Function<Boolean, RunningSettings> own;
@@ -41,7 +39,7 @@ public final class PeerSettings {
   private final Set<NodeId> ofEarlierRelease = new TreeSet<>();
 
   /** {@code own} makes the message with this node's settings, as a question or as an answer. */
-  PeerSettings(NodeContext context, ConfigurationSource configurations, LogFormatUpgrade formats,
+  PeerSettings(NodeContext context, ConfigurationSource configurations, Formats formats,
       Predicate<NodeId> hears, Map<String, String> ownValues,
       Function<Boolean, RunningSettings> own) {
     this.ownValues = ownValues;
@@ -72,14 +70,14 @@ public final class PeerSettings {
 
   /** Keeps asking for the format, since the peer may go back to an earlier release. */
   void tell(NodeId peer) {
-    if (formats.peerReads(peer, FORMAT) && !answered.contains(peer)) {
+    if (formats.peerReads(peer, Feature.PEER_SETTINGS) && !answered.contains(peer)) {
       context.effects().sendNow(peer, own.apply(true));
     }
   }
 
   /** The peer has named the latest format that it reads. */
   void onFormat(NodeId from, int version) {
-    if (version < FORMAT) {
+    if (!Feature.PEER_SETTINGS.isIn(version)) {
       known.remove(from);
       answered.remove(from);
       ofEarlierRelease.add(from);

@@ -2,6 +2,8 @@ package io.synod.node.settings;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.election.LeaderSupport;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.membership.MemberSetup;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
@@ -25,7 +27,6 @@ import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class SettingsAgreement {
   private final boolean stable;
   private final NodeContext context;
   private final CommonElection election;
-  private final LogFormatUpgrade formats;
+  private final Formats formats;
   private final StoreChecks store;
   private final StoredSettings stored;
   private final FormerReadLease formerLease;
@@ -68,7 +69,7 @@ public final class SettingsAgreement {
   private boolean leasesSuspended;
 
   public SettingsAgreement(
-      ProtocolStack layers, CommonElection election, LogFormatUpgrade formats, StoreChecks store,
+      ProtocolStack layers, CommonElection election, Formats formats, StoreChecks store,
       FailureDetector detector, Optional<NodeSettings> settings) {
     this.own = settings.orElse(null);
     this.configurations = layers.configurations();
@@ -90,8 +91,7 @@ public final class SettingsAgreement {
         .orElseGet(() -> NodeTraits.of(Collections.emptyMap(), context.settings()))
         .running(layers));
     settings.ifPresent(given -> election.prepare(
-        common -> given.commonElection().create(common, this::support),
-        peer -> formats.peerReads(peer, PeerSettings.FORMAT)));
+        common -> given.commonElection().create(common, this::support)));
   }
 
   /** Which configurations this node can run. */
@@ -116,7 +116,7 @@ public final class SettingsAgreement {
 
   /** Asks nothing, because the answer could wait behind a large message. */
   public boolean readsLinkMessages(NodeId peer) {
-    return formats.logHas(PeerSettings.FORMAT) || setupOf(peer).isPresent();
+    return formats.logHas(Feature.LINK_PROBES) || setupOf(peer).isPresent();
   }
 
   public void recover(DurableRecord record) {

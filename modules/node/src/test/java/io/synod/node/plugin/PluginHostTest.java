@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.effect.PluginMessages;
 import io.synod.api.effect.PluginRecords;
+import io.synod.api.format.Formats;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
@@ -28,7 +29,8 @@ class PluginHostTest {
   private final PluginRecords records = host.records("zones");
 
   private void start(PluginHost started) {
-    started.start(harness.context(Settings.DEFAULTS), readers::contains, bytes -> {});
+    started.start(harness.context(Settings.DEFAULTS),
+        Formats.ofPeers((peer, feature) -> readers.contains(peer)), bytes -> {});
   }
 
   private List<String> sent() {

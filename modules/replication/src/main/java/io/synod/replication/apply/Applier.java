@@ -1,6 +1,7 @@
 package io.synod.replication.apply;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Feature;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
@@ -14,7 +15,6 @@ import io.synod.api.replication.StateMachine;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.LogPosition;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
@@ -32,7 +32,6 @@ import java.util.function.LongConsumer;
  * it, and the results go on to {@code WaitingCallers}.
  */
 public final class Applier implements StateMachine.Context {
-  private static final int SPARES_SESSIONS_SINCE = 3;
   private static final int MAX_REASON = 1_000;
   private static final byte[] EMPTY = {};
 
@@ -155,7 +154,7 @@ public final class Applier implements StateMachine.Context {
 
   /** Stops a node whose release cannot read the entries that may follow. */
   private void raiseFormat(int version) {
-    if (version > LogFormatUpgrade.SUPPORTED) {
+    if (version > Feature.HIGHEST_LEVEL) {
       throw new IllegalStateException(
           SnapshotHead.tooNew(version) + " (instance " + instance + ")");
     }
@@ -231,7 +230,7 @@ public final class Applier implements StateMachine.Context {
 
   /** Whether sessions outlast the time in which their owners had no reason to renew them. */
   public boolean sparesIdleSessions() {
-    return format >= SPARES_SESSIONS_SINCE;
+    return Feature.IDLE_SESSIONS.isIn(format);
   }
 
   StateMachine machine() {

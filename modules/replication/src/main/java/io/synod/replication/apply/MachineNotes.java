@@ -1,11 +1,11 @@
 package io.synod.replication.apply;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.retransmission.Durations;
@@ -80,7 +80,7 @@ public final class MachineNotes implements StateMachine.Cluster {
 
   @Override
   public boolean takesNotes() {
-    return applier.logFormat() >= EntryCheck.NOTE_SINCE;
+    return Feature.NOTES.isIn(applier.logFormat());
   }
 
   @Override

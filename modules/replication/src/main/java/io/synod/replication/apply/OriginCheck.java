@@ -1,6 +1,7 @@
 package io.synod.replication.apply;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.limits.ReplicationSettings;
@@ -19,9 +20,6 @@ import java.util.Optional;
  * origin. No peer may forward one.
  */
 public final class OriginCheck {
-  /** A leader that raises the log to this format has proposed its origin before. */
-  private static final int IN_LOG_BY_FORMAT = 4;
-
   private final StateMachine machine;
   private Stage stage = Stage.UNCOMPARED;
   private Proposal proposal = Proposal.DUE;
@@ -75,8 +73,9 @@ public final class OriginCheck {
     }
   }
 
+  /** A leader that raises the log to that level has proposed its origin before. */
   void restored(int logFormat) {
-    stage = logFormat >= IN_LOG_BY_FORMAT ? Stage.IN_LOG : Stage.RESTORED;
+    stage = Feature.ORIGIN.isIn(logFormat) ? Stage.IN_LOG : Stage.RESTORED;
   }
 
   /** Ignores entries of other kinds. */

@@ -1,5 +1,6 @@
 package io.synod.replication.apply;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
@@ -7,7 +8,6 @@ import io.synod.api.model.Release;
 import io.synod.api.replication.Limits;
 import io.synod.api.storage.StorageException;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.LogPosition;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -68,7 +68,7 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
   static SnapshotHead readFrom(DataInputStream in) throws IOException {
     int version = readVersion(in);
     int logFormat = in.readInt();
-    if (logFormat < 1 || logFormat > LogFormatUpgrade.SUPPORTED) {
+    if (logFormat < 1 || logFormat > Feature.HIGHEST_LEVEL) {
       throw new IOException(tooNew(logFormat));
     }
     InstanceId applied = InstanceId.of(in.readLong());
@@ -105,7 +105,7 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
   /** Why this release cannot go on with a log of that format. */
   static String tooNew(int logFormat) {
     return "the log has format " + logFormat + ", but this release reads formats up to "
-        + LogFormatUpgrade.SUPPORTED + ": start this node with the release of the other nodes"
+        + Feature.HIGHEST_LEVEL + ": start this node with the release of the other nodes"
         + " (this is " + Release.current() + ")";
   }
 }

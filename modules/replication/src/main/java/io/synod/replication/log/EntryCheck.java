@@ -1,5 +1,6 @@
 package io.synod.replication.log;
 
+import io.synod.api.format.Feature;
 import java.nio.ByteBuffer;
 
 /**
@@ -11,17 +12,6 @@ public final class EntryCheck {
   private static final int APPLIED_AT = SEQUENCE_AT + Long.BYTES;
   private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
   private static final int ONE_NUMBER = 1 + Long.BYTES;
-
-  /** The first version of the log format with entries for commands that are too large. */
-  public static final int TOO_LARGE_SINCE = 2;
-  /** The first version with notes of the state machine. */
-  public static final int NOTE_SINCE = 3;
-  /** The first version with entries that make the replicas compare their states. */
-  public static final int VERIFY_SINCE = 3;
-  /** The first version with the id of the cluster. */
-  public static final int CLUSTER_SINCE = 4;
-  /** The first version in which every leader takes a withdrawal from another node. */
-  public static final int WITHDRAWAL_SINCE = 4;
 
   /** No release adds so many versions at once. */
   private static final int MAX_FORMATS_AHEAD = 100;
@@ -72,17 +62,13 @@ public final class EntryCheck {
    * The version of the log format that added this kind of entry; a new kind needs the next version.
    */
   private static int since(byte kind) {
-    if (kind == LogEntry.NOTE) {
-      return NOTE_SINCE;
-    }
-    if (kind == LogEntry.TOO_LARGE) {
-      return TOO_LARGE_SINCE;
-    } else if (kind == LogEntry.VERIFY) {
-      return VERIFY_SINCE;
-    } else if (kind == LogEntry.CLUSTER) {
-      return CLUSTER_SINCE;
-    }
-    return kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
+    return switch (kind) {
+      case LogEntry.TOO_LARGE -> Feature.TOO_LARGE_ENTRIES.level();
+      case LogEntry.NOTE -> Feature.NOTES.level();
+      case LogEntry.VERIFY -> Feature.STATE_COMPARISON.level();
+      case LogEntry.CLUSTER -> Feature.CLUSTER_ID.level();
+      default -> kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
+    };
   }
 
   private static boolean hasValidLimits(ByteBuffer entry) {

@@ -1,6 +1,8 @@
 package io.synod.replication.log;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.model.InstanceId;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Tells a command that is slow from one that is lost. A copy of a slow one would be decided, too,
@@ -23,25 +24,26 @@ public final class ForwardReceipts {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final LeaderForwarder forwarder;
+  private final Formats formats;
   /** At the leader: the nodes whose receipt is on its way through the queue. */
   private final Set<NodeId> waiting = new TreeSet<>();
-  private Predicate<NodeId> givesReceipts = peer -> false;
   private OptionalLong askedNanos = OptionalLong.empty();
   /** A receipt for instances that are not delivered yet. */
   private Optional<ForwardedDecided> ahead = Optional.empty();
   /** Every command that was sent before this time is delivered or lost. */
   private OptionalLong settledNanos = OptionalLong.empty();
 
-  public ForwardReceipts(
-      NodeContext context, TotalOrderBroadcast broadcast, LeaderForwarder forwarder) {
+  public ForwardReceipts(NodeContext context, TotalOrderBroadcast broadcast,
+      LeaderForwarder forwarder, Formats formats) {
     this.context = context;
     this.broadcast = broadcast;
     this.forwarder = forwarder;
+    this.formats = formats;
   }
 
   /** With a leader of an earlier release only time-outs count. */
-  public void givenBy(Predicate<NodeId> leaders) {
-    givesReceipts = leaders;
+  private boolean givesReceipts(NodeId leader) {
+    return formats.peerReads(leader, Feature.LINK_PROBES);
   }
 
   /** Whether entries that were sent at that time may still be decided, or delivered here. */
@@ -52,7 +54,7 @@ public final class ForwardReceipts {
     }
     Optional<NodeId> leader = broadcast.leading() ? Optional.of(context.self())
         : forwarder.leader().filter(id -> forwarder.open());
-    if (isFrom(settledNanos, sentNanos) || leader.filter(givesReceipts).isEmpty()) {
+    if (isFrom(settledNanos, sentNanos) || leader.filter(this::givesReceipts).isEmpty()) {
       return false;
     }
     long now = context.clock().nanos();

@@ -1,6 +1,8 @@
 package io.synod.replication.log;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.KnownConfigurations;
@@ -22,16 +24,7 @@ import java.util.stream.Stream;
  * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
  * auxiliary processes count too, although they apply no entry. Loop thread only.
  */
-public final class LogFormatUpgrade {
-  /**
-   * The latest version that this release can read; each new kind of entry needs the next one.
-   * Version 2 added commands of the key-value service (GETDEL and others), and
-   * entries for commands that are too large. Version 3 added the messages and records of plugins,
-   * the settings that nodes tell each other, eras that name their authority, and sessions that
-   * outlast an idle log. Version 4 added the id of the cluster.
-   */
-  public static final int SUPPORTED = 4;
-
+public final class LogFormatUpgrade implements Formats {
   /** The versions up to this one add entries only, so an auxiliary need not support them. */
   private static final int ENTRIES_ONLY = 2;
 
@@ -63,31 +56,23 @@ public final class LogFormatUpgrade {
     this.versions = new PeerFormats(context, supported);
   }
 
-  /**
-   * Whether this node may write an entry or a record that {@code version} has added: all members
-   * support it, and none may go back. After a restart this is false until the log is applied again,
-   * and at an auxiliary it is always false; so whatever was written must be read without asking.
-   */
-  public boolean logHas(int version) {
-    return format.getAsInt() >= version;
+  @Override
+  public boolean logHas(Feature feature) {
+    return feature.isIn(format.getAsInt());
   }
 
-  /**
-   * Whether this node may send that peer a message that {@code version} has added. An earlier
-   * release closes the connection when it receives one. This needs no quorum: while the log has an
-   * earlier format, a call asks the peer, so a call after one round trip has the answer.
-   */
-  public boolean peerReads(NodeId peer, int version) {
-    if (logHas(version) || peer.equals(context.self())) {
+  @Override
+  public boolean peerReads(NodeId peer, Feature feature) {
+    if (logHas(feature) || peer.equals(context.self())) {
       return true;
     }
     versions.ask(peer);
-    return versions.of(peer) >= version;
+    return feature.isIn(versions.of(peer));
   }
 
-  /** Whether that peer has said that it lacks the latest format. Asks it if necessary. */
-  public boolean runsEarlierRelease(NodeId peer) {
-    return !peerReads(peer, supported) && versions.of(peer) > 0;
+  /** Whether that peer has said that it lacks the feature. Asks it if necessary. */
+  public boolean peerLacks(NodeId peer, Feature feature) {
+    return !peerReads(peer, feature) && versions.of(peer) > 0;
   }
 
   public void start() {
@@ -111,7 +96,7 @@ public final class LogFormatUpgrade {
       ask();
       coming = Math.max(coming, raise());
     }
-    if (coming >= EntryCheck.CLUSTER_SINCE && !cluster.get().isKnown()) {
+    if (Feature.CLUSTER_ID.isIn(coming) && !cluster.get().isKnown()) {
       broadcast.broadcast(LogEntry.cluster(ClusterId.random(context.random())));
     }
   }

@@ -1,5 +1,6 @@
 package io.synod.replication.verify;
 
+import io.synod.api.format.Feature;
 import io.synod.api.message.ReplicationMessage.RequestStateHash;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.model.InstanceId;
@@ -9,7 +10,6 @@ import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateComparison.Verdict;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.retransmission.Durations;
@@ -122,12 +122,12 @@ public final class StateVerifier {
 
   private void pursue(long number, long now) {
     Request request = requests.get(number);
-    boolean supported = applier.logFormat() >= EntryCheck.VERIFY_SINCE;
+    boolean supported = Feature.STATE_COMPARISON.isIn(applier.logFormat());
     if (now - request.deadline >= 0) {
       requests.remove(number);
       request.failed.accept(notCompared(supported || !forwarder.open()
           ? "no quorum answered in time"
-          : "the log has format " + applier.logFormat() + "; start all members with this release"));
+          : Feature.STATE_COMPARISON.refusal("that")));
     } else if (supported && now - request.sendAt >= 0 && forwarder.offer(LogEntry.verify(number))) {
       request.sendAt = now + RESEND_NANOS;
     }

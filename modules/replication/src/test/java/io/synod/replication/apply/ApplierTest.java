@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Feature;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
 import io.synod.api.model.Invariant;
@@ -18,7 +19,6 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
@@ -142,7 +142,7 @@ class ApplierTest {
   /** A follower accepted more than the leader does. */
   @Test
   void aCommandAboveTheLimitIsRejectedAndTheNextApplied() {
-    deliver(1, LogEntry.format(EntryCheck.TOO_LARGE_SINCE), open(55, 1));
+    deliver(1, LogEntry.format(Feature.TOO_LARGE_ENTRIES.level()), open(55, 1));
     byte[] rejected = LogEntry.tooLarge(command(1, 1, "long"), 3);
     deliver(100, rejected, command(1, 2, "b"), rejected, command(1, 1, "long"));
     assertThat(machine.history()).isEqualTo("b@2/100 ");

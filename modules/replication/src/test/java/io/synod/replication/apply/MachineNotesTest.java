@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Formats;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
@@ -31,8 +32,8 @@ class MachineNotesTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final Roll machine = new Roll();
-  private final Replica replica =
-      new Replica(context, broadcast, machine, () -> 0, () -> List.of(NodeId.of("n2")));
+  private final Replica replica = new Replica(context, broadcast, machine, () -> 0,
+      () -> List.of(NodeId.of("n2")), Formats.ofPeers((peer, feature) -> false));
 
   /** Keeps the names of the replicas. */
   private static final class Roll implements StateMachine {

@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Formats;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.plugin.NodeContext;
@@ -20,12 +21,13 @@ class ForwardReceiptsTest {
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final LeaderForwarder forwarder = new LeaderForwarder(context, broadcast);
-  private final ForwardReceipts receipts = new ForwardReceipts(context, broadcast, forwarder);
+  private boolean upgraded = true;
+  private final ForwardReceipts receipts = new ForwardReceipts(context, broadcast, forwarder,
+      Formats.ofPeers((peer, feature) -> upgraded && peer.equals(N2)));
 
   @BeforeEach
   void theAnswerIsLate() {
     forwarder.leader(Optional.of(N2));
-    receipts.givenBy(N2::equals);
     harness.advance(250);
   }
 
@@ -51,7 +53,7 @@ class ForwardReceiptsTest {
 
   @Test
   void aLeaderOfAnEarlierReleaseIsNotAsked() {
-    receipts.givenBy(leader -> false);
+    upgraded = false;
     assertThat(receipts.areUnderWay(0)).isFalse();
     assertThat(harness.takeSent()).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.synod.replication.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Feature;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
@@ -83,17 +84,18 @@ class LogFormatUpgradeTest {
     broadcast.leading(false);
     harness.advance(1000);
     harness.takeSent();
-    assertThat(upgrade.peerReads(LayerHarness.N2, 3)).isFalse();
-    assertThat(upgrade.peerReads(LayerHarness.N2, 3)).isFalse();
+    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isFalse();
+    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isFalse();
     assertThat(harness.takeSent()).as("asked once")
         .containsExactly(new LayerHarness.Sent(LayerHarness.N2, new LogFormat(3, true)));
     upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
-    assertThat(upgrade.peerReads(LayerHarness.N2, 3)).isTrue();
-    assertThat(upgrade.logHas(3)).isFalse();
+    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isTrue();
+    assertThat(upgrade.logHas(Feature.NOTES)).isFalse();
     harness.advance(4000);
-    assertThat(upgrade.peerReads(LayerHarness.N2, 3)).as("it may have gone back").isFalse();
+    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).as("it may have gone back")
+        .isFalse();
     format = 3;
-    assertThat(upgrade.peerReads(LayerHarness.N2, 3)).isTrue();
+    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isTrue();
   }
 
   @Test

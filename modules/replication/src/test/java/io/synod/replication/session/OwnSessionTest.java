@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.format.Formats;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
@@ -39,8 +40,8 @@ class OwnSessionTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context =
       harness.context(Settings.DEFAULTS.with(ReplicationSettings.MAX_WAITING, 2));
-  private final Replica replica =
-      new Replica(context, broadcast, new ListMachine(), () -> 0, List::of);
+  private final Replica replica = new Replica(context, broadcast, new ListMachine(), () -> 0,
+      List::of, Formats.ofPeers((peer, feature) -> false));
   private final List<Class<?>> outcomes = new ArrayList<>();
 
   @BeforeEach
@@ -184,7 +185,8 @@ class OwnSessionTest {
 
   /** Restores the snapshot of another replica that has applied this log. */
   private void install(Value... log) throws IOException {
-    Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(), () -> 0, List::of);
+    Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(), () -> 0, List::of,
+        Formats.ofPeers((peer, feature) -> false));
     other.start();
     LogDigests digests = new LogDigests();
     for (Value value : log) {

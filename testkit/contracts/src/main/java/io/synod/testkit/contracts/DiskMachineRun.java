@@ -1,5 +1,6 @@
 package io.synod.testkit.contracts;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.DiskStateMachine;
@@ -9,7 +10,6 @@ import io.synod.files.FilePool;
 import io.synod.files.Manifest;
 import io.synod.files.UnforcedDisk;
 import io.synod.files.WorkingDirectory;
-import io.synod.replication.log.LogFormatUpgrade;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class DiskMachineRun implements AutoCloseable {
 
     @Override
     public int logFormat() {
-      return LogFormatUpgrade.SUPPORTED;
+      return Feature.HIGHEST_LEVEL;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Formats;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.model.NodeId;
@@ -91,8 +92,9 @@ class ChainTest implements Observer {
   @Test
   void aNodeThatCannotReadTheMessageIsServedDirectly() {
     run(chain("multi-paxos", "leader"), 3.1, story -> {
-      story.at(1, () -> LinkWatch.of(story.node(1).layers().context())
-          .relaysThrough(peer -> !peer.name().equals("n3")));
+      story.at(1, () -> LinkWatch.of(story.node(1).layers().context()).start(
+          story.node(1).layers().context(),
+          Formats.ofPeers((peer, feature) -> !peer.name().equals("n3"))));
       valuesTake(story, 2, 3, List.of("n1>n2", "n2>n4", "n4>n5", "n1>n3"));
     });
   }

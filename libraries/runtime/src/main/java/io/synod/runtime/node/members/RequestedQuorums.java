@@ -1,5 +1,6 @@
 package io.synod.runtime.node.members;
 
+import io.synod.api.format.Feature;
 import io.synod.api.membership.Change;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.Plugins;
@@ -13,9 +14,6 @@ import io.synod.runtime.config.NodeConfig;
  * They become a part of the era, so all nodes use the same, whatever their files say.
  */
 final class RequestedQuorums {
-  /** Members that lack this format of the log cannot read keys as parameters. */
-  private static final int KEYS_SINCE = 4;
-
   private RequestedQuorums() {}
 
   /** Other changes keep the values of the last era. */
@@ -44,9 +42,8 @@ final class RequestedQuorums {
       return wanted;
     }
     String spec = Quorums.spec(plugin, settings);
-    if (logFormat < KEYS_SINCE) {
-      throw new IllegalArgumentException("the quorums " + spec + " need format " + KEYS_SINCE
-          + " of the log, which has format " + logFormat + ": upgrade and start all members first");
+    if (!Feature.QUORUM_KEYS.isIn(logFormat)) {
+      throw new IllegalArgumentException(Feature.QUORUM_KEYS.refusal("a change to " + spec));
     }
     return wanted.quorum(spec);
   }
