@@ -184,7 +184,7 @@
     <maven.deploy.skip>${maven.install.skip}</maven.deploy.skip>
     <!-- The Javadoc takes as long as the rest of the build, so only the profiles "all" and "release" create it. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- What a Javadoc shows of synod-api: at least the two marks, because there is no Javadoc without any type. -->
+    <!-- What a Javadoc leaves out of synod-api. The two marks stay, because there is no Javadoc without any type. -->
     <javadoc.without>api/src/main/java/io/synod/api/*/package-info.java</javadoc.without>
 
     <!-- Libraries that are merged into the jars of Synod, and so are left out of the directories "lib". -->

@@ -11,6 +11,7 @@ import io.synod.api.host.HostChange;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.examples.embedding.Counter;
+import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,10 +28,14 @@ final class HostFixture implements Fixture {
   }
 
   static Host start(Path directory) throws Exception {
+    return builder(directory).start();
+  }
+
+  static HostBuilder builder(Path directory) {
     return Synod.host().set("synod.node", "h1").set("synod.cluster", "hosts")
         .set("synod.members", "h1@127.0.0.1:7371").set("synod.transport", "local")
         .set("synod.storage.file.segment", "16K").set("synod.data", directory + "/data")
-        .machines(group -> new Counter()).start();
+        .machines(group -> new Counter());
   }
 
   static Node replica(Host host, String group) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,15 @@ class ReleaseFilesTest {
     assertThat(Checksums.differences(release.directory()))
         .as("restore the files of %s: they must stay as that release wrote them", release)
         .isEmpty();
+  }
+
+  @Test
+  void aReleasedLevelKeepsItsFeatures() throws IOException {
+    List<String> recorded = ReleasedFeatures.recorded();
+    int level =
+        recorded.stream().mapToInt(row -> Integer.parseInt(row.split(" ")[0])).max().orElseThrow();
+    assertThat(ReleasedFeatures.rowsUpTo(level)).as("a new feature needs level %s", level + 1)
+        .containsExactlyInAnyOrderElementsOf(recorded);
   }
 
   @Test

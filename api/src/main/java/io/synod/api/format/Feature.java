@@ -44,7 +44,10 @@ public enum Feature {
   GROUP_BACKUPS(4, Place.BACKUPS, "backups that name the variant and the slots of their group"),
   CHAIN(4, Place.MESSAGES, "values that pass along a chain of acceptors"),
   MEMBER_INSPECTION(4, Place.MESSAGES, "the question whether a member can run a configuration"),
-  VERSION_NOTES(4, Place.MESSAGES, "replicas that announce their application's version unasked");
+  VERSION_NOTES(4, Place.MESSAGES, "replicas that announce their application's version unasked"),
+
+  ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
+  FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent");
 
   /** The highest level that this release can run. */
   public static final int HIGHEST_LEVEL =

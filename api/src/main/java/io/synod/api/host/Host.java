@@ -4,6 +4,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.UpgradeStatus;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -127,6 +128,24 @@ public interface Host extends AutoCloseable {
 
   /** Asks all hosts that answer how their replicas are. Wakes no group, and needs no master. */
   CompletionStage<Overview> overview();
+
+  /**
+   * The level of the cluster and the releases of its hosts, as far as this host knows them. Needs
+   * no master. The default refuses; the hosts of Synod implement it.
+   */
+  default CompletionStage<UpgradeStatus> upgradeStatus() {
+    return CompletableFuture.failedStage(new IllegalArgumentException("this host has no level"));
+  }
+
+  /**
+   * Raises the cluster to the highest level of this release. <b>Afterwards no host can return to an
+   * earlier release.</b> Completes when the master has stored the level durably; the groups follow
+   * in the background. Refuses if there is an {@linkplain UpgradeStatus#obstacle obstacle}. May be
+   * repeated. The default refuses; the hosts of Synod implement it.
+   */
+  default CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return CompletableFuture.failedStage(new IllegalArgumentException("this host has no level"));
+  }
 
   /** Completes when this host has stopped; fails with the reason if it has stopped by itself. */
   CompletionStage<Void> stopped();

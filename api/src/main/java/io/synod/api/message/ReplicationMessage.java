@@ -102,6 +102,12 @@ public sealed interface ReplicationMessage extends Message {
    */
   record LogFormat(int version, boolean asks) implements ReplicationMessage {}
 
+  /** Up to this level, the sender lets the log rise without an operator. Precedes its format. */
+  record AllowedLevel(int level) implements ReplicationMessage {}
+
+  /** An operator asks the leader to raise the log to this level. */
+  record RaiseLevel(int level) implements ReplicationMessage {}
+
   /** Asks a replica for the hash that an entry of that instance has made it compute. */
   record RequestStateHash(InstanceId instance) implements ReplicationMessage {}
 

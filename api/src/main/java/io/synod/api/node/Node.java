@@ -83,6 +83,28 @@ public interface Node extends ClusterAccess, AutoCloseable {
     throw missing("changeLimits");
   }
 
+  /**
+   * Asks all members which release they run, and waits up to 3 s for those that are silent. Needs
+   * no quorum. The stage fails with an {@link IllegalArgumentException} at a node that has no log,
+   * such as an auxiliary, and at the replica of a host, where you ask the {@code Host}.
+   */
+  default CompletionStage<UpgradeStatus> upgradeStatus() {
+    return CompletableFuture.failedStage(missing("upgradeStatus"));
+  }
+
+  /**
+   * Raises the cluster to the highest level of this release. <b>Afterwards no member can return to
+   * an earlier release.</b> Completes when the level is durable in the log, and this node has
+   * applied it. May be repeated.
+   *
+   * <p>The stage fails with an {@link IllegalArgumentException} if nothing was changed: because of
+   * an {@linkplain UpgradeStatus#obstacle obstacle}, or as for {@link #upgradeStatus}. It fails
+   * with an {@link IllegalStateException} if the level may still rise, as after a time-out.
+   */
+  default CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return CompletableFuture.failedStage(missing("finalizeUpgrade"));
+  }
+
   /** The members of the cluster, and operations to change them. */
   Membership membership();
 
@@ -106,7 +128,7 @@ public interface Node extends ClusterAccess, AutoCloseable {
    * Compares the states of all replicas at one new position of the log; see
    * {@code StateMachine.logicalState}. Commands go on meanwhile. A replica that does not answer or
    * reach that position within the request time-out is reported as missing. The stage fails if no
-   * quorum answers, if this node keeps no state, or while a member runs an earlier release.
+   * quorum answers, if this node keeps no state, or while the cluster is below level 3.
    */
   default CompletionStage<StateComparison> verify() {
     throw missing("verify");

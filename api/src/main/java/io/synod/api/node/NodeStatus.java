@@ -31,8 +31,8 @@ import java.util.Optional;
  *     no vote or no space, is behind, or those that it does not reach can be a quorum
  * @param warning why the next failure would do more harm than usual, although the service makes
  *     progress now: new writes are on one disk only, or an auxiliary cannot help
- * @param logFormat the version of the log format; it rises when all replicas run a release that
- *     supports the next version
+ * @param logFormat the format of the log, which is the {@linkplain UpgradeStatus level} of the
+ *     cluster; an auxiliary has no log, and does not know it
  * @param clusterId equal at all nodes of a cluster; {@link ClusterId#NONE} until the node knows it
  */
 @MayGrow

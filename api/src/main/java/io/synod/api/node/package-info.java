@@ -7,7 +7,7 @@
  */
 @Internal(except = {
     ClusterAccess.class, Health.class, Node.class, NodeListener.class, NodeObserver.class,
-    NodeResources.class, NodeStatus.class, OpenWork.class
+    NodeResources.class, NodeStatus.class, OpenWork.class, UpgradeStatus.class
 })
 package io.synod.api.node;
 

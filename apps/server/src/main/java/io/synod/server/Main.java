@@ -30,6 +30,7 @@ import io.synod.server.keys.KeysCommand;
 import io.synod.server.members.LeaderCommand;
 import io.synod.server.members.LimitsCommand;
 import io.synod.server.members.MembersCommand;
+import io.synod.server.members.UpgradeCommand;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class Main implements Callable<Integer> {
   private static final List<Class<?>> COMMANDS = List.of(
       ServerCommand.class, DiskServerCommand.class, CheckConfigCommand.class,
       ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
-      MembersCommand.class, LeaderCommand.class, LimitsCommand.class,
+      MembersCommand.class, LeaderCommand.class, LimitsCommand.class, UpgradeCommand.class,
       HostsCommand.class, GroupsCommand.class,
       SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
       KeysCommand.class, LogCommand.class, StorageCommand.class);

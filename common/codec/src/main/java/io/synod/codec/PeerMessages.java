@@ -13,10 +13,12 @@ import io.synod.api.message.ElectionMessage.LeaseReleased;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
 import io.synod.api.message.PluginMessage;
+import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.message.ReplicationMessage.RequestStateHash;
@@ -192,6 +194,10 @@ final class PeerMessages {
           out.writeBoolean(m.asks());
         },
         in -> new LogFormat(in.count(), in.flag()));
+    registry.add(WireIds.ALLOWED_LEVEL, AllowedLevel.class,
+        (out, m) -> out.count(m.level()), in -> new AllowedLevel(in.count()));
+    registry.add(WireIds.RAISE_LEVEL, RaiseLevel.class,
+        (out, m) -> out.count(m.level()), in -> new RaiseLevel(in.count()));
     registry.add(WireIds.SKIP, Skip.class,
         (out, m) -> {
           out.instance(m.instance());

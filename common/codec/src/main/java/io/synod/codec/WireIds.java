@@ -27,7 +27,7 @@ final class WireIds {
   static final int LEASE_GRANTED = 35;
   static final int LEASE_RELEASED = 36;
 
-  // Broadcast: 40 to 55.
+  // Broadcast: 40 to 52.
   static final int DECIDED = 40;
   static final int NODE_PROGRESS = 41;
   static final int FETCH_DECISIONS = 42;
@@ -36,7 +36,9 @@ final class WireIds {
   static final int FETCH_SNAPSHOT_CHUNK = 45;
   static final int SNAPSHOT_CHUNK = 46;
 
-  // The version of the log's format: 55.
+  // The level of the log: 53 to 55.
+  static final int ALLOWED_LEVEL = 53;
+  static final int RAISE_LEVEL = 54;
   static final int LOG_FORMAT = 55;
 
   // The replicated state machine: 56 to 63.

@@ -56,12 +56,14 @@ import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
+import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.message.ReplicationMessage.RequestStateHash;
@@ -210,6 +212,7 @@ final class Samples {
         new Skip(AT, 17, Skip.SkipStatus.WANTED), new Skip(AT, 0, Skip.SkipStatus.SKIPPED),
         new LinkMessage.Arriving(), new LinkMessage.Receiving(), new LinkMessage.Probe(-8),
         new LinkMessage.Echo(-8), new AwaitForwarded(-8), new ForwardedDecided(-8, AT),
+        new AllowedLevel(4), new RaiseLevel(5),
         new RequestTime(-8), new TimeReply(-8, 1L << 41, 1L << 40, -1, Long.MAX_VALUE),
         new BallotStarted(HIGHEST, STORE, AT), new ConfigurationActive(new Era(5), configuration()),
         new RequestReconfiguration(-7, new Era(4), configuration()), news(Optional.empty()),

@@ -131,6 +131,12 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
     return node(index);
   }
 
+  /** Starts a program in place of the server, and waits for nothing. */
+  public ChildProcess launchProgram(int index, String classPath, Class<?> main, String... args) {
+    launch(index, ServerProcess.program(classPath, main.getName(), args), Map.of());
+    return node(index);
+  }
+
   /** The configuration file of a node, without the addresses and the directory that it gets. */
   public static Path file(int index) {
     return Examples.root().resolve("examples/cluster/" + id(index) + ".properties");

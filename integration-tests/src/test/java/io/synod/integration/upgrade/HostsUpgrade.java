@@ -6,127 +6,177 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.format.Feature;
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.client.SynodClient;
 import io.synod.integration.harness.ChildProcess;
-import io.synod.integration.harness.Cluster;
-import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.harness.ThisJvm;
+import io.synod.server.kv.KvCodec;
+import io.synod.server.kv.Operation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.IntConsumer;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Pipeline;
-import redis.clients.jedis.Response;
 
-/**
- * Upgrades three hosts with shards one by one. All shards take writes while each host is down and
- * after it is back, and every acknowledged key is read again at each step.
- */
-final class HostsUpgrade implements AutoCloseable {
-  private static final int SHARDS = 2;
-  private static final int KEYS_PER_STEP = 10;
+/** Four hosts with shards. No group has a replica at each, so none sees all releases. */
+final class HostsUpgrade extends ThereAndBack {
+  private static final int HOSTS = 4;
+  private static final List<String> SHARDS = List.of("shard-0", "shard-1");
+  private static final String NAME = "upgrade";
 
-  private final Cluster cluster;
-  private final String earlier;
+  private final Path backup;
   private final Map<String, String> keys = new TreeMap<>(Map.of(
-      "synod.kv.shards", Integer.toString(SHARDS), "synod.kv.shard-copies", "3",
-      "synod.election", "plain"));
-  private final List<String> written = new ArrayList<>();
+      "synod.kv.shards", Integer.toString(SHARDS.size()), "synod.kv.shard-copies", "3",
+      "synod.election", "plain", "synod.cluster", NAME));
+  private final AtomicInteger nextHost = new AtomicInteger();
 
-  HostsUpgrade(Path directory, String commit, Map<String, String> more) {
-    earlier = PreviousRelease.classPath(commit);
-    cluster = new Cluster(directory, Map.of());
+  HostsUpgrade(Path directory, String commit, int level, Map<String, String> more) {
+    super(directory, commit, level);
+    this.backup = directory.resolve("backup");
+    cluster.members(IntStream.range(0, HOSTS).boxed().toList());
     keys.putAll(more);
   }
 
-  void run() {
-    cluster.members().forEach(this::startOld);
-    serveAtAll();
-    snapshots();
-    restart(0, this::startNew);
-    restart(0, this::startOld); // the way back is open until the last host is upgraded
-    cluster.members().forEach(host -> restart(host, this::startNew));
-    atEachReplica((host, group) -> eventually(() ->
-        assertThat(replica(host, group).path("logFormat").asInt())
-            .isEqualTo(Feature.HIGHEST_LEVEL)));
-    atEachReplica((host, group) -> eventually(() ->
-        assertThat(cluster.get(host, "/group?group=" + group).path("variant").asText())
-            .as("what it really runs").endsWith("+plain")));
-    snapshots();
-    cluster.kill(cluster.members());
-    cluster.members().forEach(this::startNew);
-    serveAtAll();
-    shards().forEach(group -> eventually(() ->
-        assertThat(cluster.post(0, "/verify?group=" + group).body()).contains("\"equal\"")));
-  }
-
-  private void startOld(int host) {
+  @Override
+  void startOld(int host) {
     cluster.launchRelease(host, earlier, keys);
   }
 
-  private void startNew(int host) {
-    cluster.launch(host, keys);
-  }
-
-  private void restart(int host, IntConsumer start) {
-    RollingUpgrade.stop(cluster, host);
-    serve((host + 1) % Cluster.SIZE);
-    start.accept(host);
-    serveAtAll();
-    snapshots();
-  }
-
-  private void serveAtAll() {
-    cluster.members().forEach(host -> cluster.node(host).awaitReady());
-    cluster.members().forEach(this::serve);
-    atEachReplica((host, group) -> eventually(() -> {
-      JsonNode replica = replica(host, group);
-      assertThat(replica.path("speaking").asBoolean()).as(replica.toString()).isTrue();
-    }));
-  }
-
-  /** An error is tried again, but a wrong value is not. */
-  private void serve(int host) {
-    List<String> more = IntStream.range(0, KEYS_PER_STEP)
-        .mapToObj(i -> "key-" + (written.size() + i)).toList();
-    written.addAll(more);
-    List<String> values = await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() -> {
-      try (Jedis redis = cluster.redis(host)) {
-        more.forEach(key -> redis.set(key, key));
-        Pipeline together = redis.pipelined();
-        List<Response<String>> answers = written.stream().map(together::get).toList();
-        together.sync();
-        return answers.stream().map(Response::get).toList();
-      }
-    }, Objects::nonNull);
-    assertThat(values).isEqualTo(written);
-  }
-
-  private void snapshots() {
-    atEachReplica((host, group) -> eventually(() ->
-        assertThat(cluster.post(host, "/snapshot?group=" + group).statusCode()).isEqualTo(200)));
-  }
-
-  private JsonNode replica(int host, String group) throws IOException {
-    return cluster.get(host, "/group?group=" + group).path("replica");
-  }
-
-  private void atEachReplica(BiConsumer<Integer, String> action) {
-    cluster.members().forEach(host -> shards().forEach(group -> action.accept(host, group)));
-  }
-
-  private static Stream<String> shards() {
-    return IntStream.range(0, SHARDS).mapToObj(i -> "shard-" + i);
+  @Override
+  void startNew(int host) {
+    Map<String, String> all = new TreeMap<>(keys);
+    all.putAll(holding);
+    cluster.launch(host, all);
   }
 
   @Override
-  public void close() {
-    cluster.close();
+  void awaitHealth() {
+    cluster.members().forEach(host -> cluster.node(host).awaitReady());
+    cluster.members().forEach(host -> eventually(() -> {
+      JsonNode status = cluster.status(host);
+      assertThat(status.path("problem").isNull() && status.path("moving").asInt() == 0
+          && status.path("healthy").asInt() == SHARDS.size()).as(status.toString()).isTrue();
+    }));
+    eventually(() -> assertThat(replicas()).allMatch(replica -> replica.status().path("members")
+        .valueStream().allMatch(member -> member.path("votes").asBoolean())));
+  }
+
+  /** The hosts take turns, and one without a replica of the shard refuses. */
+  @Override
+  void write(int number) {
+    try (Jedis redis = cluster.redis(nextHost.getAndIncrement() % HOSTS)) {
+      redis.set(key(number), "written");
+    }
+  }
+
+  private static String key(int number) {
+    return "key-" + number;
+  }
+
+  private record Replica(int host, String group, JsonNode status) {}
+
+  private List<Replica> replicas() throws IOException {
+    List<Replica> all = new ArrayList<>();
+    for (int host : cluster.members()) {
+      for (String group : SHARDS) {
+        all.add(new Replica(
+            host, group, cluster.get(host, "/group?group=" + group).required("replica")));
+      }
+    }
+    return all.stream().filter(replica -> !replica.status().isNull()).toList();
+  }
+
+  @Override
+  List<Integer> levels() throws IOException {
+    return replicas().stream().map(replica -> replica.status().path("logFormat").asInt()).toList();
+  }
+
+  @Override
+  void takeSnapshotsAndBackup() {
+    eventually(() -> {
+      for (Replica each : replicas()) {
+        assertThat(cluster.post(each.host(), "/snapshot?group=" + each.group()).statusCode())
+            .isEqualTo(200);
+      }
+    });
+    eventually(() -> assertSuccess(synod("backup", backup.toString())));
+  }
+
+  /** As other groups at the first host, which has gone back. */
+  @Override
+  void checkBackup(int writes) {
+    Set<String> missing = keys(writes);
+    for (String shard : SHARDS) {
+      String group = "saved-" + shard;
+      assertSuccess(synod("groups", "restore", group, "--copies", "1",
+          backup.resolve(shard + ".gz").toString()));
+      missing.removeAll(keysIn(group));
+      eventually(() -> assertSuccess(synod("groups", "delete", group, "--yes")));
+    }
+    assertThat(missing).isEmpty();
+  }
+
+  private static Set<String> keys(int writes) {
+    return IntStream.range(0, writes).mapToObj(HostsUpgrade::key)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** With the other lines of the reply. */
+  private Set<String> keysIn(String group) {
+    try (SynodClient client =
+        SynodClient.builder(NAME).node(cluster.addresses(0).listen().toString()).build()) {
+      ReadOutcome outcome = await().atMost(ChildProcess.TIMEOUT).until(() -> client.group(group)
+          .read(ReadMode.LINEARIZABLE, InstanceId.NONE, KvCodec.encode(Operation.KEYS, "*"))
+          .toCompletableFuture().join(), ReadOutcome.Answer.class::isInstance);
+      return new String(((ReadOutcome.Answer) outcome).result(), StandardCharsets.UTF_8).lines()
+          .collect(Collectors.toSet());
+    }
+  }
+
+  @Override
+  Optional<String> finalizeUpgrade() {
+    return Optional.of(synod("upgrade", "finalize")).filter(result -> result.exit() != 0)
+        .map(ChildProcess.Result::err);
+  }
+
+  @Override
+  void checkData(int writes) {
+    Set<String> missing = keys(writes);
+    SHARDS.forEach(shard -> missing.removeAll(keysIn(shard)));
+    assertThat(missing).isEmpty();
+    SHARDS.forEach(group -> eventually(() -> {
+      assertThat(cluster.post(0, "/verify?group=" + group).body()).contains("\"equal\"");
+      assertThat(cluster.get(0, "/group?group=" + group).path("variant").asText())
+          .as("what it really runs").endsWith("+plain");
+    }));
+  }
+
+  /** After {@link #run}. */
+  void assertThatNoHostCanGoBack() {
+    cluster.kill(HOSTS - 1);
+    startOld(HOSTS - 1);
+    assertThat(cluster.node(HOSTS - 1).result().err())
+        .contains("the cluster has level " + Feature.HIGHEST_LEVEL, "with the release of the");
+  }
+
+  private ChildProcess.Result synod(String... command) {
+    return ThisJvm.synod(Stream.concat(Stream.of(command), Stream.of("--server", cluster.admin(0)))
+        .toArray(String[]::new));
+  }
+
+  private static void assertSuccess(ChildProcess.Result result) {
+    assertThat(result.exit()).as(result.out() + result.err()).isZero();
   }
 }

@@ -9,6 +9,8 @@ import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.harness.ThisJvm;
+import io.synod.replication.limits.LevelSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -78,14 +80,15 @@ final class RollingUpgrade implements AutoCloseable {
     restart(0, this::startNew);
   }
 
-  /** Upgrades the last node, and compares what all nodes hold with the answers. */
+  /** Upgrades the last node, finalizes, and compares what all nodes hold with the answers. */
   void end() throws Exception {
     restart(last(), this::startNew);
     lead(last());
-    for (int node : cluster.members()) {
-      eventually(() -> assertThat(cluster.status(node).path("logFormat").asInt())
-          .isEqualTo(Feature.HIGHEST_LEVEL));
-    }
+    awaitLevel(LevelSettings.AUTOMATIC_BY_DEFAULT);
+    assertThat(ThisJvm.synod("status", "--server", cluster.admin(0)).out())
+        .contains("not final", Feature.ENFORCED_LEVEL.description());
+    post(0, "/upgrade/finalize");
+    awaitLevel(Feature.HIGHEST_LEVEL);
     serve();
     for (String address : addresses()) {
       try (ReleaseClient later = new ReleaseClient(commit, NAME, List.of(address))) {
@@ -93,6 +96,11 @@ final class RollingUpgrade implements AutoCloseable {
       }
     }
     load.endAndCheck();
+  }
+
+  private void awaitLevel(int level) {
+    cluster.members().forEach(node -> eventually(
+        () -> assertThat(cluster.status(node).path("logFormat").asInt()).isEqualTo(level)));
   }
 
   private int last() {
@@ -115,7 +123,7 @@ final class RollingUpgrade implements AutoCloseable {
   private void restart(int node, IntConsumer start) {
     List<Integer> others = cluster.members().stream().filter(i -> i != node).toList();
     awaitAllVote();
-    stop(cluster, node);
+    stop(node);
     serve();
     endBallot(others);
     others.forEach(other -> post(other, "/snapshot"));
@@ -125,11 +133,17 @@ final class RollingUpgrade implements AutoCloseable {
     awaitAllVote();
   }
 
-  static void stop(Cluster cluster, int node) {
+  private void stop(int node) {
     ChildProcess.Result stopped = cluster.node(node).terminate();
     assertThat(stopped.exit()).as(stopped.err()).isZero();
-    assertThat(stopped.err()).as("each release gets only what it can read")
+    assertNoComplaint(stopped.err());
+  }
+
+  static void assertNoComplaint(String log) {
+    assertThat(log).as("each release gets only what it can read")
         .doesNotContain("not a valid Message", "not a valid DurableRecord", "rejected a message");
+    assertThat(log).as("nobody blames the application")
+        .doesNotContainIgnoringCase("correct query()", "correct the state machine");
   }
 
   /** Within its ballot, a leader would send the missed proposals again instead of a snapshot. */

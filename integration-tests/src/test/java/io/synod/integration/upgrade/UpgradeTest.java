@@ -14,13 +14,14 @@ import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
@@ -29,19 +30,22 @@ import redis.clients.jedis.Jedis;
 class UpgradeTest {
   /** The first release that must work together with all later ones. */
   private static final String FIRST = "a8a64b76";
-  private static final String FIRST_WITH_HOSTS = "a43e2825";
+  private static final String OF_LEVEL_3 = "a43e2825";
+  private static final String OF_LEVEL_4 = "16f201c7";
   private static final int CLIENTS = 4;
   private static final int LATEST = Feature.HIGHEST_LEVEL;
 
   @TempDir
   private Path directory;
 
-  static Stream<String> everyRelease() {
-    return Release.all().stream().map(Release::commit).dropWhile(commit -> !commit.equals(FIRST));
+  /** The other tests begin with the newest one. */
+  static Stream<String> olderReleases() {
+    return Release.all().stream().filter(release -> !release.equals(Release.newest()))
+        .map(Release::commit).dropWhile(commit -> !commit.equals(FIRST));
   }
 
   @ParameterizedTest
-  @MethodSource("everyRelease")
+  @MethodSource("olderReleases")
   void multiPaxosIsUpgraded(String commit) throws Exception {
     try (RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 3, "", Map.of())) {
       upgrade.begin();
@@ -97,17 +101,27 @@ class UpgradeTest {
     }
   }
 
-  static Stream<Arguments> hosts() {
-    return Stream.of(Arguments.of(FIRST_WITH_HOSTS, "multi-paxos", "heap"),
-        Arguments.of(Release.newest().commit(), "vertical-paxos", "disk"));
+  @ParameterizedTest
+  @CsvSource({OF_LEVEL_3 + ", 3", OF_LEVEL_4 + ", 4"})
+  void typedNodesCanGoBackUntilTheUpgradeIsFinal(String commit, int level) throws Exception {
+    try (TypedUpgrade upgrade = new TypedUpgrade(directory, commit, level)) {
+      upgrade.run();
+    }
   }
 
-  @ParameterizedTest
-  @MethodSource("hosts")
-  void hostsAreUpgraded(String commit, String variant, String state) {
-    try (HostsUpgrade upgrade = new HostsUpgrade(directory, commit,
-        Map.of("synod.kv.shard-variant", variant, "synod.kv.state", state))) {
+  @Test
+  void hostsCanGoBackUntilTheUpgradeIsFinal() throws IOException {
+    try (HostsUpgrade upgrade = new HostsUpgrade(directory, OF_LEVEL_4, 4,
+        Map.of("synod.kv.shard-variant", "vertical-paxos", "synod.kv.state", "disk"))) {
       upgrade.run();
+      upgrade.assertThatNoHostCanGoBack();
+    }
+  }
+
+  @Test
+  void aHostCanGoBackToTheFirstReleaseWithHosts() throws IOException {
+    try (HostsUpgrade upgrade = new HostsUpgrade(directory, OF_LEVEL_3, 3, Map.of())) {
+      upgrade.run(List.of(0));
     }
   }
 

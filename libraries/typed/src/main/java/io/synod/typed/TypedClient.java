@@ -140,7 +140,14 @@ public final class TypedClient<S> {
 
   private <R> R queryOnce(Query<? super S, R> query) {
     return Requests.answer(types, query, Requests.awaitRead(
-        reader.read(ReadMode.LINEARIZABLE, InstanceId.NONE, types.encode(query))));
+        send(query, ReadMode.LINEARIZABLE, InstanceId.NONE, types.encode(query))));
+  }
+
+  private CompletionStage<ReadOutcome> send(
+      Query<?, ?> query, ReadMode mode, InstanceId minIndex, byte[] encoded) {
+    return query.getClass().isAnnotationPresent(Extension.class)
+        ? ExtensionQuery.ask(types, encoded, bytes -> reader.read(mode, minIndex, bytes))
+        : reader.read(mode, minIndex, encoded);
   }
 
   /**
@@ -151,7 +158,7 @@ public final class TypedClient<S> {
   public <R> CompletionStage<R> queryAsync(
       ReadMode mode, InstanceId minIndex, Query<? super S, R> query) {
     byte[] encoded = types.encode(query);
-    Supplier<CompletionStage<R>> attempt = () -> reader.read(mode, minIndex, encoded)
+    Supplier<CompletionStage<R>> attempt = () -> send(query, mode, minIndex, encoded)
         .thenApply(outcome -> Requests.answer(types, query, outcome));
     return hasLocks() ? locks.repeatAsync(attempt) : attempt.get();
   }
@@ -179,7 +186,7 @@ public final class TypedClient<S> {
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     byte[] encoded = types.encode(query);
     return new Watch(query.getClass().getSimpleName(),
-        (mode, index) -> reader.read(mode, index, encoded),
+        (mode, index) -> send(query, mode, index, encoded),
         outcome -> listener.accept(Requests.answer(types, query, outcome)), interval, time);
   }
 

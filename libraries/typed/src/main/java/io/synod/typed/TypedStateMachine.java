@@ -390,8 +390,13 @@ public final class TypedStateMachine<S> implements StateMachine {
   public byte[] query(Context context, ByteBuffer query) {
     byte[] bytes = bytes(query);
     if (Codec.isAnnouncement(bytes)) {
-      return Partner.describe(types, now.version()); // announceVersion() needs no content
+      return ExtensionQuery.answer(types, bytes, carried -> answer(context, carried))
+          .orElseGet(() -> Partner.describe(types, now.version()));
     }
+    return answer(context, bytes);
+  }
+
+  private byte[] answer(Context context, byte[] bytes) {
     Query<?, ?> decoded = types.decode(Query.class, bytes, now.version());
     Optional<String> obstacle = guards.obstacle(decoded, context);
     if (obstacle.isPresent()) {

@@ -220,7 +220,7 @@ class SnapshotTest {
     state(replica).groups.put("b", new TreeSet<>());
 
     assertThatThrownBy(replica::snapshot)
-        .hasMessageContainingAll("State.groups has a SortedSet", "upgrade Synod on all members");
+        .hasMessageContainingAll("State.groups has a SortedSet", "needs level 3");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.synod.host;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupPlan;
@@ -7,6 +8,7 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
@@ -49,6 +51,7 @@ public final class Administration {
   private final Supplier<Placer.Absences> hosts;
   private final HostPeers peers;
   private final GroupJudge judge;
+  private final ClusterLevel level;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final List<BooleanSupplier> conditions = new ArrayList<>();
   private final Window window = new Window();
@@ -65,7 +68,7 @@ public final class Administration {
   /** The shapes that a new group can have. Does not block. */
   public interface Shapes {
     /**
-     * For so many hosts, which may not all read a resolved variant. Refuses with an
+     * For so many hosts, whose level may have no resolved variants. Refuses with an
      * IllegalArgumentException.
      */
     Shape of(int hosts, boolean resolved);
@@ -75,7 +78,8 @@ public final class Administration {
   public record NewShape(GroupEntry group, Shape shape, boolean durable) {}
 
   Administration(HostContext context, Entries entries, Calls calls, Registration registration,
-      Supplier<Placer.Absences> hosts, HostPeers peers, GroupJudge judge) {
+      Supplier<Placer.Absences> hosts, HostPeers peers, GroupJudge judge, ClusterLevel level) {
+    this.level = level;
     this.peers = peers;
     this.judge = judge;
     this.context = context;
@@ -88,8 +92,9 @@ public final class Administration {
 
   public void create(NewGroup group, Request<GroupId> request) {
     String name = group.spec().name();
-    begin(request, job -> job.when(() -> hasHostsFor(group), () -> job.order(order(group),
-        () -> entries.group(name).ifPresentOrElse(created -> awaitLeader(job, created.id()),
+    begin(request, job -> job.when(() -> hasHostsFor(group) && !level.isRising(),
+        () -> job.order(order(group), () -> entries.group(name).ifPresentOrElse(
+            created -> awaitLeader(job, created.id()),
             () -> job.failed(new IllegalStateException(name + " was deleted meanwhile"))))));
   }
 
@@ -114,7 +119,7 @@ public final class Administration {
         .filter(host -> host.duty() == HostEntry.Duty.SERVING).count();
     Shape shape = exists.flatMap(entry -> asked(entry, spec)).orElseGet(() -> group.shapes().of(
         exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)),
-        entries.hostsBefore(Wire.VARIANTS).isEmpty()));
+        entries.has(Feature.STORED_VARIANTS)));
     List<NodeId> first = spec.hosts();
     List<NodeId> live = List.copyOf(hosts.get().live());
     if (group.restored() && first.isEmpty() && shape.roles().size() == 1) {
@@ -125,7 +130,7 @@ public final class Administration {
       throw new IllegalArgumentException("a restored group begins at the host that has the backup,"
           + " so " + context.self() + " must be its first host");
     }
-    Shape full = exists.isEmpty() && entries.hostsBefore(Wire.GROWTH).isEmpty()
+    Shape full = exists.isEmpty() && entries.has(Feature.GROWING_GROUPS)
         ? group.shapes().of(GroupSpec.MAX_COPIES, true) : shape;
     return new Order.Create(spec.name(), full, first, live,
         group.token(), group.restored(), tokenFloor(group),
@@ -145,20 +150,19 @@ public final class Administration {
   /** A restored group needs none, because its first snapshot has a floor in every release. */
   private long tokenFloor(NewGroup group) {
     String name = group.spec().name();
-    List<NodeId> earlier = entries.hostsBefore(Wire.FLOORS);
-    if (earlier.isEmpty()) {
+    if (entries.has(Feature.TOKEN_FLOORS)) {
       return SuccessorTokens.at(context.clock().wallMillis());
     } else if (!group.restored() && entries.last(name).filter(GroupEntry::isDeleted).isPresent()) {
       throw new IllegalArgumentException(name + " would repeat the fencing tokens of the deleted"
-          + " group of that name, because " + earlier + " have not started with this release."
-          + " Upgrade or remove them first, restore a backup, or choose another name");
+          + " group of that name. " + Feature.TOKEN_FLOORS.refusal("Reusing a name")
+          + ". Or restore a backup, or choose another name");
     }
     return 0;
   }
 
-  /** Carries out the order; false, without asking the master, until all hosts can read it. */
+  /** Carries out the order; false, without asking the master, while the level has no constants. */
   public void define(Order.Define order, Request<Boolean> request) {
-    if (entries.hostsBefore(Wire.FLOORS).isEmpty()) {
+    if (entries.has(Feature.CONSTANTS) || level.isRising()) {
       begin(request, job -> job.order(order, () -> job.done(true)));
     } else {
       request.done(false);
@@ -189,10 +193,8 @@ public final class Administration {
   /** The latest entries of these groups, if their shapes can be changed. */
   public void changeable(List<String> names, Request<List<GroupEntry>> request) {
     begin(request, job -> job.current(() -> {
-      List<NodeId> earlier = entries.hostsBefore(Wire.VARIANTS);
-      if (!earlier.isEmpty()) {
-        throw new IllegalArgumentException(earlier + " have not started with this release, so no"
-            + " group can be changed yet. Upgrade or remove them first");
+      if (!entries.has(Feature.STORED_VARIANTS)) {
+        throw new IllegalArgumentException(Feature.STORED_VARIANTS.refusal("changing a group"));
       }
       List<GroupEntry> groups = names.stream().map(this::group).toList();
       groups.stream().filter(group -> group.shape().resolved().isEmpty()).forEach(group -> {
@@ -280,8 +282,31 @@ public final class Administration {
   }
 
   private void plan(Supplier<Order> order, Request<List<CopyMove>> request) {
-    begin(request,
-        job -> job.current(() -> job.done(Forecast.of(entries, hosts.get(), judge, order.get()))));
+    begin(request, job -> job.current(
+        () -> job.done(Forecast.of(entries, hosts.get(), judge, withinLevel(order.get())))));
+  }
+
+  /** The master would take it if all hosts could read it, and that would end their way back. */
+  private Order withinLevel(Order order) {
+    int needed = Wire.levelOf(order.encode());
+    if (needed > entries.level()) {
+      throw new IllegalArgumentException(Feature.refusal("this change", needed));
+    }
+    return order;
+  }
+
+  public UpgradeStatus upgradeStatus() {
+    return level.status(peers.liveness().live());
+  }
+
+  public void finalizeUpgrade(Request<UpgradeStatus> request) {
+    begin(request, job -> job.current(() -> {
+      upgradeStatus().obstacle().ifPresent(why -> {
+        throw new IllegalArgumentException("nothing was changed: " + why);
+      });
+      job.ask(HostMessage.Call.Kind.COMMAND, Entries.raising(Feature.HIGHEST_LEVEL),
+          () -> job.done(upgradeStatus()));
+    }));
   }
 
   private Order order(HostChange change) {
@@ -292,9 +317,7 @@ public final class Administration {
     } else if (change instanceof HostChange.Lead c) {
       return lead(c);
     } else if (change instanceof HostChange.Unpin c) {
-      Order unpin = new Order.Unpin(group(c.group()).id(), group(c.group()).version());
-      Directory.trial(entries).run(unpin); // refuses it while an earlier release could get it
-      return unpin;
+      return new Order.Unpin(group(c.group()).id(), group(c.group()).version());
     } else if (change instanceof HostChange.Drain c) {
       return assign(c.host(), HostEntry.Duty.DRAINING);
     } else if (change instanceof HostChange.Resume c) {
@@ -356,7 +379,7 @@ public final class Administration {
     }
     waiting.add(() -> {
       Job<T> job = new Job<>(request);
-      job.when(registration::isCurrent, () -> body.accept(job));
+      job.when(() -> registration.isCurrent() && !level.isRising(), () -> body.accept(job));
     });
     check();
   }
@@ -418,10 +441,10 @@ public final class Administration {
 
     /** Runs {@code then} when this host knows the effect of the order. */
     void order(Order order, Runnable then) {
-      ask(HostMessage.Call.Kind.COMMAND, order, then);
+      attempt(() -> ask(HostMessage.Call.Kind.COMMAND, withinLevel(order), then));
     }
 
-    private void ask(HostMessage.Call.Kind kind, Order order, Runnable then) {
+    void ask(HostMessage.Call.Kind kind, Order order, Runnable then) {
       int[] tries = new int[1];
       calls.repeat(answer -> {
         tries[0]++;

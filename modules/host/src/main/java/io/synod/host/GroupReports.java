@@ -113,8 +113,14 @@ final class GroupReports {
         || !group.shape().passives().isEmpty()
             && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
     return all.stream().filter(entries::exists).map(Copy::host).distinct()
-        .filter(host -> unsure
+        .filter(host -> unsure && !hasStoppedAt(host, group)
             || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
+  }
+
+  /** Such a copy is of no use until its host restarts, and a move may wait for just that. */
+  private boolean hasStoppedAt(NodeId host, GroupEntry group) {
+    return reports.containsKey(host) && group.layout().all().stream()
+        .filter(copy -> copy.host().equals(host)).noneMatch(this::runs);
   }
 
   boolean works(Copy copy) {

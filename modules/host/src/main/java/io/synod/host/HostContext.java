@@ -15,6 +15,7 @@ import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.Liveness;
+import io.synod.replication.limits.LevelSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ public record HostContext(
     Environment environment) {
 
   public HostContext {
-    profile = profile.ofThisRelease();
+    profile = profile.ofThisRelease().allowing(LevelSettings.allowedLevel(settings));
   }
 
   public NodeId self() {

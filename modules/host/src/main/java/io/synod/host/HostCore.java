@@ -37,6 +37,7 @@ public final class HostCore {
   private final Bootstrap bootstrap;
   private final Calls calls;
   private final Registration registration;
+  private final ClusterLevel level;
   private final ReplicaTable replicas;
   private final CallService service;
   private final DirectoryFollower follower;
@@ -62,6 +63,7 @@ public final class HostCore {
     bootstrap = new Bootstrap(context, records, peers);
     calls = new Calls(context, peers, records.entries(), this::send);
     registration = new Registration(context, records, calls, this::onRegistered);
+    level = new ClusterLevel(context, records.entries(), calls, registration);
     replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart,
         () -> master.apply(new Directory(this::onMasterVersion)));
     service = new CallService(context, records.entries(), replicas, this::send, () -> shortage);
@@ -70,7 +72,7 @@ public final class HostCore {
     readiness = new Readiness(context.self(), context.clock(), records.entries(), replicas);
     placement = new Placement(context, peers, records.entries(), calls);
     administration = new Administration(
-        context, records.entries(), calls, registration, placement::absences, peers, judge);
+        context, records.entries(), calls, registration, placement::absences, peers, judge, level);
     peers.onChange(this::onLiveness);
   }
 
@@ -95,6 +97,7 @@ public final class HostCore {
       records.merge(founding, () -> onChanges(founding));
     }
     peers.directoryChanged();
+    level.start(records.mark().number() == 0);
     registration.start();
     tick();
   }
@@ -119,6 +122,7 @@ public final class HostCore {
     replicas.tick(interval);
     replicas.resolveVariants();
     placement.check();
+    level.check();
     administration.check();
   }
 
@@ -199,9 +203,11 @@ public final class HostCore {
       context.environment().changed(group);
       judgeReach(group.isMaster() ? records.entries().groups() : List.of(group));
     }
+    replicas.followLevel();
     replicas.startMore();
     peers.directoryChanged();
     context.environment().changed(peers.infos());
+    level.check();
     administration.check();
   }
 
@@ -220,6 +226,7 @@ public final class HostCore {
 
   private void onRegistered() {
     replicas.startMore();
+    level.check();
     administration.check();
   }
 

@@ -130,12 +130,12 @@ final class LocalReplica implements ReplicaPlan.Link {
     return stage instanceof Started started ? Optional.of(started.loop()) : Optional.empty();
   }
 
-  void start(Incarnation incarnation, boolean fresh, Optional<StateMachine> master) {
+  void start(Incarnation incarnation, boolean fresh, int level, Optional<StateMachine> master) {
     report = ReplicaReport.STARTING;
     startedWith = group.shapeOf(copy);
     held = fresh ? Optional.of(new ArrayList<>()) : Optional.empty();
     stage = new Started(context.environment()
-        .start(new ReplicaPlan(group, copy, incarnation, fresh, master, this)));
+        .start(new ReplicaPlan(group, copy, incarnation, fresh, level, master, this)));
   }
 
   /** Peers accept only the first incarnation that they meet, so a crash must not lose it. */

@@ -14,10 +14,11 @@ import java.util.Optional;
  * @param incarnation its own, and never that of the host: an old copy of the host that creates the
  *     replica again must not pass for the first one
  * @param fresh whether it has never been started
+ * @param level that of the cluster now
  * @param master its state machine, if this is a replica of the master
  */
 public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, boolean fresh,
-    Optional<StateMachine> master, Link link) {
+    int level, Optional<StateMachine> master, Link link) {
 
   /** The way back to the host. Any thread. */
   public interface Link extends HostLink {
@@ -37,7 +38,7 @@ public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, 
 
   /** The same for a store that has been written. */
   public ReplicaPlan used() {
-    return new ReplicaPlan(group, copy, incarnation, false, master, link);
+    return new ReplicaPlan(group, copy, incarnation, false, level, master, link);
   }
 
   /** The shape with whose keys it starts. */

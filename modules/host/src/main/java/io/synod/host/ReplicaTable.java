@@ -1,10 +1,10 @@
 package io.synod.host;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.Incarnation;
 import io.synod.api.replication.StateMachine;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
-import io.synod.host.directory.Wire;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.ReplicaReport;
 import java.time.Duration;
@@ -49,6 +49,8 @@ final class ReplicaTable {
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
   private final Set<LocalReplica> unresolved = new LinkedHashSet<>();
   private final Set<LocalReplica> withoutSpace = new LinkedHashSet<>();
+  /** The last level that the replicas have been told, or are about to be. */
+  private int level;
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
       Predicate<GroupEntry> mayStart, Supplier<StateMachine> masters) {
@@ -61,6 +63,7 @@ final class ReplicaTable {
 
   /** After the replay: a crash may have interrupted removals. */
   void start() {
+    level = records.entries().level();
     records.entries().groups().forEach(this::changed);
     for (HostRecords.Created replica : List.copyOf(records.created().values())) {
       if (!byNumber.containsKey(replica.number())
@@ -163,7 +166,7 @@ final class ReplicaTable {
       waiting.remove(replica);
       awaited.remove(replica);
       startedAt.put(replica, context.clock().nanos());
-      replica.start(records.created().get(number).incarnation(), fresh,
+      replica.start(records.created().get(number).incarnation(), fresh, records.entries().level(),
           replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
     }
     return replica.running();
@@ -210,14 +213,30 @@ final class ReplicaTable {
       if (replica.lastReport().resting()) {
         untold.add(replica);
       } else {
-        replica.running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
+        tellNews(replica);
       }
     }
   }
 
-  /** Once all hosts can read it, groups that have only the name of a variant store all of it. */
+  /** Each group decides an entry for a new level, so the resting ones learn of it gradually. */
+  void followLevel() {
+    if (level != records.entries().level()) {
+      level = records.entries().level();
+      onLiveness();
+    }
+  }
+
+  private void tellNews(LocalReplica replica) {
+    int now = level;
+    replica.running().ifPresent(loop -> loop.post(running -> {
+      running.onLevel(now);
+      running.onLiveness();
+    }));
+  }
+
+  /** Once the level allows it, groups that have only the name of a variant store all of it. */
   void resolveVariants() {
-    if (unresolved.isEmpty() || !records.entries().hostsBefore(Wire.VARIANTS).isEmpty()) {
+    if (unresolved.isEmpty() || !records.entries().has(Feature.STORED_VARIANTS)) {
       return;
     }
     unresolved.stream()
@@ -239,7 +258,7 @@ final class ReplicaTable {
     int rate = context.environment().isBusy() ? TOLD_WHILE_BUSY : TOLD_PER_SECOND;
     long left = Math.max(1, rate * intervalNanos / Duration.ofSeconds(1).toNanos());
     for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {
-      next.next().running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
+      tellNews(next.next());
       next.remove();
     }
   }

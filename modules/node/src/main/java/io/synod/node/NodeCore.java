@@ -88,8 +88,7 @@ public final class NodeCore implements MessageHandler {
     layers = new ProtocolStack(context, selected.stable(), selected.durable(), selected.quorums(),
         selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
         election, selected.broadcast(), selected.machine(), selected.snapshots());
-    replication =
-        new Replication(layers, questions::hasLostStore, around.refusedLimits(), questions);
+    replication = new Replication(layers, questions::hasLostStore, around, questions);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders(), around.network());
@@ -175,7 +174,7 @@ public final class NodeCore implements MessageHandler {
     }
     layers.consensus().onBallotSeen(layers.acceptor().promised());
     replication.time().start();
-    replication.formats().start();
+    replication.upgrade().start();
   }
 
   @Override
@@ -263,7 +262,7 @@ public final class NodeCore implements MessageHandler {
   }
 
   private void onFormat(NodeId from, LogFormat format) {
-    replication.formats().onMessage(from, format);
+    replication.upgrade().onMessage(from, format);
     plugins.formatKnown(from);
     settings.onFormat(from, format.version());
   }
@@ -352,6 +351,11 @@ public final class NodeCore implements MessageHandler {
   /** The limits of the replicas, and the comparison of their states. */
   public Replication replication() {
     return replication;
+  }
+
+  /** Shows and finalizes an upgrade. */
+  public UpgradeRequests upgrade() {
+    return new UpgradeRequests(layers, replication, settings::setupOf);
   }
 
   /** Shows and changes the members. */

@@ -10,6 +10,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -17,7 +18,6 @@ import io.synod.api.model.Value;
 import io.synod.api.node.OpenWork;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import io.synod.api.replication.Limits;
 import io.synod.api.replication.StateMachine;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.time.LogTime;
@@ -30,10 +30,10 @@ import io.synod.replication.feed.LogFeed;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.replication.log.PeerFormats;
 import io.synod.replication.verify.StateVerifier;
 import io.synod.retransmission.FailureDetector;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -49,13 +49,14 @@ public final class Replication {
   private final AppliedLog applied;
   private final LogFeed feed;
   private final StateVerifier verifier;
-  private final LogFormatUpgrade formats;
+  private final PeerFormats formats;
+  private final LogFormatUpgrade upgrade;
   private final LogTime time;
   private final ForwardedDeletions deletions;
 
   /** {@code hasLostStore} says whether a member has started with a new store. */
   Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
-      Function<Limits, Optional<String>> refusedLimits, Formats ofNode) {
+      Surroundings around, Formats ofNode) {
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.machine = layers.machine();
@@ -67,11 +68,12 @@ public final class Replication {
     this.deletions = new ForwardedDeletions(layers.machine());
     this.feed = replica.feed(applied);
     this.verifier = replica.verifier(layers.machine(), layers.snapshots());
-    this.formats = new LogFormatUpgrade(layers.context(), layers.configurations()::eras,
-        layers.broadcast(), replica::format, replica::cluster, Feature.HIGHEST_LEVEL);
+    this.formats = new PeerFormats(context, replica::format);
+    this.upgrade = new LogFormatUpgrade(context, layers.configurations()::eras, broadcast,
+        new OwnLog(replica, layers), formats, around.hostsLevel());
     this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
     replica.countDeletionsWhile(layers.snapshots()::isDiskFull);
-    replica.limits().refusalReason(refusedLimits);
+    replica.limits().refusalReason(around.refusedLimits());
     replica.holdFirstReadsWhile(time::isMissingInLog);
     FailureDetector peers = new FailureDetector(context, broadcast);
     replica.notes().expectedOf(
@@ -107,6 +109,10 @@ public final class Replication {
       verifier.onRequest(from, m);
     } else if (message instanceof ReplicationMessage.StateHash m) {
       verifier.onAnswer(from, m);
+    } else if (message instanceof ReplicationMessage.AllowedLevel m) {
+      formats.onAllowed(from, m);
+    } else if (message instanceof ReplicationMessage.RaiseLevel m) {
+      upgrade.onRequest(m.level());
     } else {
       replica.onMessage(from, message);
     }
@@ -131,7 +137,7 @@ public final class Replication {
   }
 
   void endOfTurn() {
-    formats.endOfTurn();
+    upgrade.endOfTurn();
     replica.endOfTurn();
   }
 
@@ -193,11 +199,40 @@ public final class Replication {
     return digests;
   }
 
-  LogFormatUpgrade formats() {
+  /** Raises the level of the log. */
+  public LogFormatUpgrade upgrade() {
+    return upgrade;
+  }
+
+  /** That of the log, as far as this node has applied it. */
+  public int level() {
+    return replica.format();
+  }
+
+  PeerFormats formats() {
     return formats;
   }
 
   LogTime time() {
     return time;
+  }
+
+  private record OwnLog(Replica replica, ProtocolStack layers) implements LogFormatUpgrade.Log {
+    @Override
+    public int format() {
+      return replica.format();
+    }
+
+    @Override
+    public ClusterId cluster() {
+      return replica.cluster();
+    }
+
+    @Override
+    public boolean isComplete() {
+      TotalOrderBroadcast log = layers.broadcast();
+      return log.decided().equals(InstanceId.NONE) && layers.consensus().inFlight() == 0
+          || log.leadingSince().filter(first -> !replica.applied().before(first)).isPresent();
+    }
   }
 }

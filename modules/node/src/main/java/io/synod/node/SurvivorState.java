@@ -111,6 +111,11 @@ public final class SurvivorState {
     return Era.max(known.get(known.size() - 1), eras.latestDecided().next()).next();
   }
 
+  /** The level of the log that has been applied. */
+  public int level() {
+    return core.replication().level();
+  }
+
   /** The era of the new cluster. */
   public Era era() {
     return era;

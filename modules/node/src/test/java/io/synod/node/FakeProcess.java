@@ -10,6 +10,7 @@ import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.PeerNetwork;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The surroundings of a node, which a test can change while the node runs. */
@@ -23,7 +24,8 @@ final class FakeProcess implements PeerNetwork, OwnSpace {
 
   NodeCore core(ProtocolStack layers) {
     return new NodeCore(layers, new Surroundings(this, this, passives, Optional.empty(),
-        new TreeMap<>(), limits -> Optional.empty(), given -> concerns = given));
+        new TreeMap<>(), limits -> Optional.empty(), given -> concerns = given,
+        OptionalInt.empty()));
   }
 
   @Override

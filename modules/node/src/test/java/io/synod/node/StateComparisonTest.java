@@ -270,7 +270,7 @@ class StateComparisonTest {
     };
     start();
 
-    assertThat(refusal(N2)).contains("the log has format 2");
+    assertThat(refusal(N2)).contains("needs level 3");
     assertThat(machine(N1).views).isZero();
   }
 }

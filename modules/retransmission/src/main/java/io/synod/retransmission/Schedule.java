@@ -85,7 +85,7 @@ public enum Schedule {
   AGREE_ON_SKIP(Durations.COSTLY_RESEND),
   /** While this node has no vote, a bad disk or a pending change: {@code Notices} says so. */
   SEND_NOTICE(WATCH / 2),
-  /** While the log has an old format or no cluster id: {@code LogFormatUpgrade} tries to add it. */
+  /** While the log may get a higher level or a cluster id: {@code LogFormatUpgrade} adds it. */
   RAISE_FORMAT(WATCH),
 
   // In hosts.

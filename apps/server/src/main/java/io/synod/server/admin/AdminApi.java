@@ -51,6 +51,9 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case CHANGE_MEMBERS -> with.apply(atReplica(MembersApi::new, MembersApi::change));
       case CANCEL_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::cancel));
       case PLAN_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::plan));
+      case UPGRADE -> with.apply(request -> UpgradeApi.answer(request, served::upgradeStatus));
+      case FINALIZE_UPGRADE ->
+          with.apply(request -> UpgradeApi.answer(request, served::finalizeUpgrade));
       case LEADER -> with.apply(served::leader);
       case TRANSFER_LEADERSHIP -> with.apply(served::transfer);
 

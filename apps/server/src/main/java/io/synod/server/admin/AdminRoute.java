@@ -65,6 +65,10 @@ public enum AdminRoute {
   LIMITS(Scope.REPLICA, Form.GET, "/limits", "the [limits](#bodies) that all replicas apply"),
   CHANGE_LIMITS(Scope.REPLICA, Form.POST_WITH_BODY, "/limits",
       "changes the given [limits](#bodies)"),
+  UPGRADE(Scope.PROCESS, Form.GET, "/upgrade", "the [level](upgrading.md) of the cluster, its"
+      + " `members` with their releases, the `waitingFeatures`, and an `obstacle` to finalizing"),
+  FINALIZE_UPGRADE(Scope.PROCESS, Form.POST, "/upgrade/finalize", "raises the level, and answers"
+      + " like `/upgrade`; 409 if nothing was changed, 504 if that is unknown"),
   LEADER(Scope.REPLICA, Form.GET, "/leader",
       "the `leader` that this `node` knows, with `ballot` and `era`",
       "with `?group=a`: the host that is its `leader`, as this `host` knows it"),

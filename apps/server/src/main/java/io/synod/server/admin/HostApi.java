@@ -7,6 +7,7 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.replication.StateComparison;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
@@ -85,7 +86,12 @@ final class HostApi implements Served {
 
   @Override
   public CompletionStage<Map<String, Object>> status() {
-    return recent.get().thenApply(HostView::status);
+    return recent.get().thenCombine(upgradeStatus(), (view, upgrade) -> {
+      Map<String, Object> fields = view.status();
+      fields.putAll(UpgradeApi.level(upgrade.level()));
+      fields.put("releases", UpgradeApi.members(upgrade));
+      return fields;
+    });
   }
 
   HostBackups backups() {
@@ -141,6 +147,16 @@ final class HostApi implements Served {
 
   static String unknown(String name) {
     return "no group is named " + name + "; see 'synod groups list'";
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> upgradeStatus() {
+    return Answers.within(Answers.SOON_SECONDS, "host", host.upgradeStatus());
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return host.finalizeUpgrade();
   }
 
   @Override

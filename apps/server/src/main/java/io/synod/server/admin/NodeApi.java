@@ -8,6 +8,7 @@ import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.quorum.FailureCases;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.EventStream;
@@ -62,6 +63,16 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
   }
 
   @Override
+  public CompletionStage<UpgradeStatus> upgradeStatus() {
+    return soon(node.upgradeStatus());
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return node.finalizeUpgrade();
+  }
+
+  @Override
   public CompletionStage<Node> replica(AdminRequest request) {
     return CompletableFuture.completedFuture(node);
   }
@@ -109,6 +120,9 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
     fields.put("applied", status.applied().number());
     fields.put("lag", status.decided().minus(status.applied()));
     fields.put("logFormat", status.logFormat());
+    if (status.configuration().learners().contains(status.node())) {
+      fields.putAll(UpgradeApi.level(status.logFormat()));
+    }
     fields.put("clusterId", status.clusterId().isKnown() ? status.clusterId().toString() : null);
     fields.put("retained", status.firstIndex().number());
     fields.put("snapshot", status.snapshot().number());

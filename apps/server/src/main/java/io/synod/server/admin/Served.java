@@ -2,6 +2,7 @@ package io.synod.server.admin;
 
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.replication.StateComparison;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
@@ -32,6 +33,10 @@ sealed interface Served permits NodeApi, HostApi {
 
   /** The fields of {@code /status}. */
   CompletionStage<Map<String, Object>> status();
+
+  CompletionStage<UpgradeStatus> upgradeStatus();
+
+  CompletionStage<UpgradeStatus> finalizeUpgrade();
 
   /** The replica that the request concerns. */
   CompletionStage<Node> replica(AdminRequest request);

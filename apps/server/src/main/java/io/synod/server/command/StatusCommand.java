@@ -7,6 +7,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.FailureTable;
 import io.synod.server.cli.SetupTable;
 import io.synod.server.cli.Table;
+import io.synod.server.cli.UpgradeText;
 import io.synod.server.cli.Watch;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -61,6 +62,8 @@ public final class StatusCommand implements Callable<Integer> {
     fields.print(out);
     out.println();
     if (status.has("host")) {
+      UpgradeText.printReleases(status.path("releases"), out);
+      UpgradeText.printWaiting(status, out);
       out.println("This is a host: see also 'synod hosts list' and 'synod groups list'.");
       return;
     }
@@ -72,5 +75,6 @@ public final class StatusCommand implements Callable<Integer> {
     SetupTable.print(status.path("members"), out);
     FailureTable.print(status.path("failures"), "if this happens", out);
     out.println();
+    UpgradeText.printWaiting(status, out);
   }
 }

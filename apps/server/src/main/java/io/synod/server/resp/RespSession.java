@@ -318,8 +318,8 @@ final class RespSession {
   }
 
   /**
-   * Until all nodes have this release, a command of a later log format is refused. In a new cluster
-   * it waits, because the leader raises the format soon.
+   * A command that needs a higher level is refused. In a new cluster it waits, because the leader
+   * raises the level soon.
    */
   private boolean waitForFormat(Command command) {
     if (sender.service().isNew() && mayWait(config.timeoutNanos())) {

@@ -175,7 +175,7 @@ public final class ShardKeeper {
     }).thenAccept(stored -> {});
   }
 
-  /** False while some hosts run a release that cannot store the number. */
+  /** False while the level of the cluster cannot store the number. */
   private CompletionStage<Boolean> store() {
     return (host.constant(KEY).isPresent() ? CompletableFuture.completedFuture(true)
         : host.define(KEY, "" + count)).thenApply(stored -> {

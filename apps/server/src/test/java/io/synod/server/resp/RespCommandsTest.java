@@ -287,8 +287,8 @@ class RespCommandsTest {
     try (RespFixture impatient = new RespFixture(RespFixture.impatient())) {
       impatient.node.logFormat(1);
       RespFixture.Raw raw = impatient.connect();
-      Awaitility.await().untilAsserted(() -> assertThat(raw.ask("GETDEL", "k")).isEqualTo(
-          "-UNAVAILABLE nothing was done: GETDEL can be used when all nodes run this release"));
+      Awaitility.await().untilAsserted(() -> assertThat(raw.ask("GETDEL", "k")).startsWith(
+          "-UNAVAILABLE nothing was done: GETDEL needs level 2"));
       assertThat(raw.ask("SET", "k", "v")).isEqualTo("+OK");
       assertThat(raw.ask("ONCE", "me", "1", "GETDEL", "k")).startsWith("-UNAVAILABLE");
       assertThat(raw.ask("WATCH", "k")).startsWith("-UNAVAILABLE");

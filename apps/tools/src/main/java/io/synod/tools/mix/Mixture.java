@@ -1,6 +1,7 @@
 package io.synod.tools.mix;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.testkit.simulator.Alteration;
@@ -16,6 +17,7 @@ import io.synod.testkit.simulator.fault.FaultGroups;
 import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
 import io.synod.testkit.simulator.run.ClusterBuilder;
+import io.synod.testkit.simulator.run.Finalizing;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.tools.bank.BankProgram;
@@ -56,6 +58,7 @@ public final class Mixture {
     EnumSet.range(Feature.SMALL_LIMITS, Feature.STRANGERS)
         .forEach(feature -> draw(feature, random.chance(0.8)));
     draw(Feature.CHAIN, stream("chain").chance(0.4));
+    draw(Feature.FINALIZING, stream("finalizing").chance(0.4));
   }
 
   private SeededRandom stream(String purpose) {
@@ -132,9 +135,11 @@ public final class Mixture {
         ? electing.with(RegisterSettings.PHASE2, RegisterSettings.CHAIN) : electing;
     String name = Stream.of(Optional.of(named.name()), election, quorums).flatMap(Optional::stream)
         .collect(Collectors.joining("+"));
+    Settings settings = !has(Feature.FINALIZING) ? all.settings()
+        : Finalizing.beginningAt(Finalizing.drawnLevel(stream("level")), all.settings());
     return new Variant(name, all.passive(), all.register(), all.consensus(), all.election(),
         all.broadcast(), all.quorum(), all.reconfig(), all.otherQuorums(),
-        VariantMarks.marked(all.settings(), has(Feature.ABD), true));
+        VariantMarks.marked(settings, has(Feature.ABD), true));
   }
 
   private String quorums(Feature family, Variant variant) {
@@ -152,8 +157,8 @@ public final class Mixture {
       case SMALL_LIMITS, OPERATOR, STRANGERS -> FaultGroups.ofOperator().stream()
           .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
-      case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN ->
-          report.features().contains(feature.label());
+      case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN,
+          FINALIZING -> report.features().contains(feature.label());
       default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
     });
     if (run.scenario().nodes() != size()) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The sections of docs/configuration.md, in their order, each with the keys that it has. */
 enum KeyTopic {
   NODE("Node and cluster", "",
-      "node cluster members listen data bootstrap variant advertise-members"),
+      "node cluster members listen data bootstrap variant advertise-members upgrade"),
   HOST("Hosts", "Only a [host](hosts.md) reads these keys.", "host"),
   SECURITY("Security", "See [security.md](security.md).", "keys security users"),
   REDIS("Redis port", "Only a server has this [port](redis.md).", "resp"),

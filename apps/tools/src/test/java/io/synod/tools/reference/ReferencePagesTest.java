@@ -2,10 +2,14 @@ package io.synod.tools.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Feature;
 import io.synod.server.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +35,14 @@ class ReferencePagesTest {
   @Test
   void theRoutesAreCurrent() throws IOException {
     check("http.md", RouteReference.markdown());
+  }
+
+  @Test
+  void theLevelsAreCurrent() throws IOException {
+    check("formats.md", new Markdown().table(List.of("level", "changes", "feature"),
+        Stream.of(Feature.values()).map(row -> List.of(Integer.toString(row.level()),
+            row.place().name().toLowerCase(Locale.ROOT).replace('_', ' '), row.description()))
+            .toList()));
   }
 
   private static void check(String name, Markdown generated) throws IOException {

@@ -8,6 +8,7 @@ import io.synod.api.plugin.Slot;
 import io.synod.node.leader.LeaderPreference;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.limits.LevelSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.Collection;
 import java.util.Comparator;
@@ -23,7 +24,7 @@ public final class KeyScopes {
   /** Keys of the process that stand among those of a layer. */
   private static final List<Setting<?>> PROCESS =
       List.of(MasterSettings.USER, MasterSettings.PASSWORD, MasterSettings.KEYS,
-          ChangeSettings.BOOTSTRAP);
+          ChangeSettings.BOOTSTRAP, LevelSettings.FINALIZE);
   private static final List<Setting<?>> EACH_LOG = Stream.of(
       ReplicationSettings.all(), ChangeSettings.all(), LeaderPreference.all(), AbdSettings.all(),
       List.<Setting<?>>of(RuntimeSettings.QUEUE_BYTES)).flatMap(List::stream).toList();

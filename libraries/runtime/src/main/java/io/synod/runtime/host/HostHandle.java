@@ -12,6 +12,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
@@ -216,6 +217,17 @@ final class HostHandle implements ServerHost {
   @Override
   public CompletionStage<Overview> overview() {
     return forCaller(host.ask(request -> host.core().overview(request::done)));
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> upgradeStatus() {
+    return forCaller(
+        host.ask(request -> request.done(host.core().administration().upgradeStatus())));
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return forCaller(host.ask(request -> host.core().administration().finalizeUpgrade(request)));
   }
 
   private Consumer<String> forCaller(Consumer<String> progress) {

@@ -9,6 +9,7 @@ import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.node.NodeResources;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
@@ -110,6 +111,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       this.core = new HostCore(new HostContext(
           new HostEntry.Profile(config.node(), incarnation.number(), address,
               config.get(HostSettings.ZONE), capacity, inputs.labels()).relaying()
+              .running(Release.current())
               .having(Stream.of(Slot.values())
                   .flatMap(slot -> inputs.assembly().catalog().options(slot).values().stream())
                   .toList()),

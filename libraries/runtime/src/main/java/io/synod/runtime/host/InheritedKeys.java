@@ -1,5 +1,6 @@
 package io.synod.runtime.host;
 
+import io.synod.api.format.Feature;
 import io.synod.api.plugin.KeyScope;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Quorums;
@@ -91,8 +92,9 @@ final class InheritedKeys {
       if (!own.equals(usual.get(slot.key())) && !Quorums.name(own).equals(chosen)
           && given().anyMatch(value -> value.setting().key().equals(slot.key()))) {
         throw new IllegalArgumentException(variant.name() + " needs " + slot.key() + " = " + own
-            + ", but this host sets it to " + chosen + ", which counts for all groups while some"
-            + " hosts run an earlier release. Upgrade them first, or remove the key everywhere");
+            + ", but this host sets it to " + chosen + ", which counts for all groups. "
+            + Feature.STORED_VARIANTS.refusal("A group with its own value")
+            + ". Or remove the key everywhere");
       }
     }
   }

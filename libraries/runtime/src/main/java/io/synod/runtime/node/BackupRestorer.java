@@ -1,5 +1,6 @@
 package io.synod.runtime.node;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
@@ -131,6 +132,9 @@ public final class BackupRestorer {
       storage.journal().replay((position, bytes) -> {});
       SurvivorState state = new SurvivorState(assembled.layers());
       InstanceId last = replay(state, backup);
+      if (state.level() > assembly.hostsLevel().orElse(Feature.HIGHEST_LEVEL)) {
+        throw new StorageException(Feature.refusal("this backup", state.level()));
+      }
       if (machine instanceof Partition partition) {
         partition.requireOwn(BackupHeader.of(backup.header()));
       }

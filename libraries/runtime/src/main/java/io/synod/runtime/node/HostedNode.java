@@ -49,6 +49,7 @@ import io.synod.serving.host.ServingReplica;
 import io.synod.serving.space.QueueSpace;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -344,6 +345,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     @Override
     public boolean willAnswer(NodeId id) {
       return replica.willAnswer(id);
+    }
+
+    @Override
+    public OptionalInt hostsLevel() {
+      return OptionalInt.of(plan.level());
     }
   }
 

@@ -51,7 +51,7 @@ import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
@@ -80,6 +80,11 @@ final class LogNode implements NodeKind<Node> {
     default boolean willAnswer(NodeId id) {
       return false;
     }
+
+    /** For a replica in a host: the level of the cluster. */
+    default OptionalInt hostsLevel() {
+      return OptionalInt.empty();
+    }
   }
 
   static LogNode open(NodeConfig config, Composer composer, StateMachine machine,
@@ -91,7 +96,7 @@ final class LogNode implements NodeKind<Node> {
     try {
       assembled = composer.compose(environment);
       return new LogNode(
-          config, assembled, environment, threads, certificate, measurements, composer::willAnswer);
+          config, assembled, environment, threads, certificate, measurements, composer);
     } catch (StorageException | RuntimeException | Error e) {
       closeSnapshots(config, environment);
       if (assembled != null) {
@@ -103,7 +108,7 @@ final class LogNode implements NodeKind<Node> {
 
   private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
       NodeThreads threads, CertificateWatch certificate, Measurements measurements,
-      Predicate<NodeId> running) {
+      Composer composer) {
     this.config = config;
     this.assembled = assembled;
     this.environment = environment;
@@ -115,7 +120,8 @@ final class LogNode implements NodeKind<Node> {
         environment.commons().heap(), environment.commons().budget().requests());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
-    network = new TransportNetwork(assembled, config, threads.shared(), measurements, running);
+    network = new TransportNetwork(
+        assembled, config, threads.shared(), measurements, composer::willAnswer);
     passives = new PassiveAcceptorThreads(
         config, layers.context(), this::fromPassive, this::inbox, measurements);
     // A host watches its disk for all replicas. Else one stall would move thousands of leaders.
@@ -123,7 +129,8 @@ final class LogNode implements NodeKind<Node> {
         new ProcessSpace(capacity, () -> !threads.shared() && output().isDiskSlow());
     core = new NodeCore(layers, new Surroundings(network, space,
         passives, Optional.of(OwnSettings.of(config)), config.equalAtAllNodes(),
-        limits -> FrameLimit.validationError(config, limits), this::addWarnings));
+        limits -> FrameLimit.validationError(config, limits), this::addWarnings,
+        composer.hostsLevel()));
     output().connect(passives, core.peers()::sendsTo, measurements);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));

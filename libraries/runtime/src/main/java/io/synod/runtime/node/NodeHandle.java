@@ -13,6 +13,7 @@ import io.synod.api.node.NodeListener;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.node.OpenWork;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -196,6 +197,16 @@ final class NodeHandle implements Node {
   }
 
   @Override
+  public CompletionStage<UpgradeStatus> upgradeStatus() {
+    return ask(query -> core.upgrade().status(query::answer, query::refuse));
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> finalizeUpgrade() {
+    return ask(query -> core.upgrade().finalizeUpgrade(query::answer, query::refuse));
+  }
+
+  @Override
   public CompletionStage<SnapshotInfo> snapshot() {
     return ask(query -> {
       if (!snapshot(query, query::answer)) {
@@ -262,8 +273,8 @@ final class NodeHandle implements Node {
   private void backup(LoopQuery<InputStream> query) {
     boolean begun = snapshot(query, written -> snapshots.open(
         (info, content) ->
-            query.answer(new StoredHeader(config.cluster(), info.last(),
-                variant.get(), config.get(GroupBackup.PART)).pack(content)),
+            query.answer(new StoredHeader(config.cluster(), info.last(), variant.get(),
+                config.get(GroupBackup.PART)).pack(content, core.replication().level())),
         failure -> query.refuse(new IllegalStateException(
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {

@@ -72,7 +72,7 @@ class PartsTest {
     TransactionResult result = inEast(new Book("ann", -1), new Book("bob", 1));
 
     assertThat(result.failure()).contains(Kind.UNAVAILABLE);
-    assertThat(result.reason()).contains("the bytes are no Object", "need log format 4");
+    assertThat(result.reason()).contains("the bytes are no Object", "needs level 4");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.synod.host.directory;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
@@ -94,7 +95,14 @@ public final class Directory implements StateMachine {
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
     try {
-      return run(Order.decode(Wire.of(command)));
+      Order order = Order.decode(Wire.of(command));
+      // In an earlier log, a replica of an earlier release would accept that host.
+      if (order instanceof Order.Register o && Feature.ENFORCED_LEVEL.isIn(context.logFormat())) {
+        refuseIf(o.host().highestLevel() < context.logFormat(), "the cluster has level "
+            + context.logFormat() + ", which the release of " + o.host().name() + " cannot run."
+            + " Start it with the release of the others");
+      }
+      return run(order);
     } catch (IllegalArgumentException refusal) {
       throw new CommandRejectedException(refusal.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.synod.host.directory;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
 
 /** The hosts and groups, as the master has them and as each host copies them. */
 public final class Entries {
+  /** Each level that is reached gets a constant, because replicas of earlier releases keep it. */
+  private static final String LEVEL = "synod.level-";
+
   private final SortedMap<NodeId, HostEntry> hosts = new TreeMap<>();
   private final SortedMap<String, GroupEntry> groups = new TreeMap<>();
   private final NavigableMap<Long, GroupEntry> byVersion = new TreeMap<>();
@@ -21,6 +25,7 @@ public final class Entries {
   private final Loads loads;
   private long origin;
   private long version;
+  private int levelOfGroups = Feature.HOSTS.level();
 
   public Entries() {
     this.loads = new Loads();
@@ -36,6 +41,7 @@ public final class Entries {
     this.loads = other.loads.copy();
     this.origin = other.origin;
     this.version = other.version;
+    this.levelOfGroups = other.levelOfGroups;
   }
 
   /** 0 before the first host has registered. */
@@ -105,11 +111,38 @@ public final class Entries {
     }
   }
 
-  /** The hosts that have not said that they read that format, also unregistered founders. */
-  public List<NodeId> hostsBefore(int format) {
+  /** The order that raises the cluster to that level. */
+  public static Order.Define raising(int level) {
+    return new Order.Define(new TreeMap<>(Map.of(LEVEL + level, "true")));
+  }
+
+  /**
+   * The level of the cluster, up to the highest of this release. Releases that store no level show
+   * theirs by what they write.
+   */
+  public int level() {
+    for (int level = Feature.HIGHEST_LEVEL; Feature.CONSTANTS.isIn(level); level--) {
+      if (constants.containsKey(LEVEL + level)) {
+        return level;
+      }
+    }
+    return constants.isEmpty() ? levelOfGroups : Feature.CONSTANTS.level();
+  }
+
+  public boolean has(Feature feature) {
+    return feature.isIn(level());
+  }
+
+  /** The names of all hosts, also of founders that have not registered. */
+  public List<NodeId> members() {
     Stream<NodeId> masters =
         group(GroupEntry.MASTER.name()).stream().flatMap(all -> all.layout().hosts().stream());
-    return Stream.concat(hosts().stream().map(HostEntry::name), masters).distinct()
+    return Stream.concat(hosts().stream().map(HostEntry::name), masters).distinct().toList();
+  }
+
+  /** The members that have not said that they read that format. */
+  List<NodeId> hostsBefore(int format) {
+    return members().stream()
         .filter(name -> host(name).filter(host -> host.profile().reads(format)).isEmpty())
         .toList();
   }
@@ -161,6 +194,9 @@ public final class Entries {
     groups.put(group.id().name(), group);
     byVersion.put(group.version(), group);
     loads.add(group, 1);
+    if (group.tokenFloor() > 0 || group.shape().resolved().isPresent()) {
+      levelOfGroups = Feature.STORED_VARIANTS.level();
+    }
   }
 
   /** The oldest changes after that version, with at most so many groups. */

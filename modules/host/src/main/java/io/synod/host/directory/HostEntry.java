@@ -1,6 +1,8 @@
 package io.synod.host.directory;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
@@ -9,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,8 +38,13 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       SortedMap<String, String> labels) {
     /** Leaves room for the number in the name of a replica. */
     public static final int MAX_NAME = 40;
-    /** Labels, because a master of any release keeps those. A later format is this one's value. */
+    /**
+     * Labels, because a master of any release keeps those. The value of the first is the highest
+     * level of the host, and it reads the formats of the directory up to the same number.
+     */
     private static final String READS_FORMAT = "synod.reads-format-" + Wire.FLOORS;
+    private static final String ALLOWS_LEVEL = "synod.allows-level";
+    private static final String RELEASE = "synod.release";
     private static final String PLUGINS = "synod.plugins";
     private static final String RELAYS = "synod.relays";
 
@@ -48,9 +56,32 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       }
     }
 
-    /** The same for a host that reads the latest format of the directory. */
+    /** The same for a host that can run the highest level. */
     public Profile ofThisRelease() {
-      return with(READS_FORMAT, Integer.toString(Wire.FORMAT));
+      return with(READS_FORMAT, Integer.toString(Feature.HIGHEST_LEVEL));
+    }
+
+    /** The same for a host that lets its cluster rise to that level without an operator. */
+    public Profile allowing(int level) {
+      return with(ALLOWS_LEVEL, Integer.toString(level));
+    }
+
+    /** The same for a host that tells its release. */
+    public Profile running(Release release) {
+      return with(RELEASE, release.toString());
+    }
+
+    public Optional<String> release() {
+      return Optional.ofNullable(labels.get(RELEASE));
+    }
+
+    public int highestLevel() {
+      return Math.max(Feature.HOSTS.level(), number(READS_FORMAT, 1));
+    }
+
+    /** Releases without that label allow all that they run. */
+    public int allowedLevel() {
+      return Math.min(highestLevel(), number(ALLOWS_LEVEL, highestLevel()));
     }
 
     /** The same for a host that has these plugins. */
@@ -89,16 +120,18 @@ public record HostEntry(Profile profile, long version, Duty duty) {
     }
 
     boolean reads(int format) {
-      String latest = labels.getOrDefault(READS_FORMAT, "1");
-      return format <= (latest.matches("[0-9]{1,3}") ? Integer.parseInt(latest) : Wire.FLOORS);
+      return format <= number(READS_FORMAT, 1);
+    }
+
+    private int number(String label, int absent) {
+      String text = labels.getOrDefault(label, Integer.toString(absent));
+      return text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : Wire.FLOORS;
     }
 
     /** The labels that the application has set. */
     public SortedMap<String, String> ownLabels() {
       SortedMap<String, String> own = new TreeMap<>(labels);
-      own.remove(READS_FORMAT);
-      own.remove(PLUGINS);
-      own.remove(RELAYS);
+      List.of(READS_FORMAT, ALLOWS_LEVEL, RELEASE, PLUGINS, RELAYS).forEach(own::remove);
       return own;
     }
 

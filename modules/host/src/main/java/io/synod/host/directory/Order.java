@@ -30,7 +30,7 @@ public sealed interface Order {
    * @param first hosts that must have the first copies
    * @param live hosts among which the master may choose the others
    * @param tokenFloor by the clock of the sender, in case the name has been used before; 0 while
-   *     some hosts run a release without floors
+   *     the level has no floors
    * @param later so many of the last copies of the shape are made when there are hosts for them
    */
   record Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,

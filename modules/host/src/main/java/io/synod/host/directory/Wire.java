@@ -1,5 +1,6 @@
 package io.synod.host.directory;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -29,13 +30,24 @@ import java.util.TreeMap;
  * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
-  public static final int FLOORS = 2;
-  public static final int VARIANTS = 3;
-  public static final int GROWTH = 4;
+  static final int FLOORS = 2;
+  static final int VARIANTS = 3;
+  static final int GROWTH = 4;
   /** The latest format. */
   static final int FORMAT = GROWTH;
 
   private Wire() {}
+
+  /** The level that a cluster needs to store these bytes of {@link #encode}. */
+  public static int levelOf(byte[] encoded) {
+    return switch (encoded[0]) {
+      case 1 -> Feature.HOSTS.level();
+      case FLOORS -> Feature.TOKEN_FLOORS.level();
+      case VARIANTS -> Feature.STORED_VARIANTS.level();
+      case GROWTH -> Feature.GROWING_GROUPS.level();
+      default -> throw new IllegalArgumentException("format " + encoded[0] + " has no level");
+    };
+  }
 
   /** Writes a value. */
   public interface Writer<T> {

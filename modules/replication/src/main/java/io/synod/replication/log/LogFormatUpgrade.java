@@ -2,77 +2,68 @@ package io.synod.replication.log;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.format.Feature;
-import io.synod.api.format.Formats;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
+import io.synod.replication.limits.LevelSettings;
 import io.synod.retransmission.Schedule;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Raises the version of the log format once all members support a later one. Until then, entries
- * of later kinds are not accepted from peers and have no effect. So replicas with two releases have
- * the same state while a cluster is updated node by node. The leader then also draws the id of the
- * cluster, if it has none.
+ * Raises the format of the log, which is its level, while this node leads. Until then, entries of
+ * later kinds are not accepted from peers and have no effect, so replicas of two releases have the
+ * same state. The leader also draws the id of the cluster, once the level has one.
  *
- * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
+ * <ul>
+ * <li>A group of hosts rises to the level of its hosts.
+ * <li>A new log rises to the highest level that all members can run. It is recognized by format 1:
+ *     each release to which a cluster could return leaves that format at once.
+ * <li>Any other log rises as far as all members allow, or as an operator asks.
+ * </ul>
+ *
+ * <p>New messages, and new records at passive acceptors, wait for the same level. Therefore
  * auxiliary processes count too, although they apply no entry. Loop thread only.
  */
-public final class LogFormatUpgrade implements Formats {
-  /** The versions up to this one add entries only, so an auxiliary need not support them. */
-  private static final int ENTRIES_ONLY = 2;
+public final class LogFormatUpgrade {
+  private static final int NEW_LOG = 1;
 
   private final NodeContext context;
   private final Supplier<KnownConfigurations> eras;
   private final TotalOrderBroadcast broadcast;
-  private final IntSupplier format;
-  private final Supplier<ClusterId> cluster;
-  private final int supported;
-  private final PeerFormats versions;
-  private boolean led;
+  private final Log log;
+  private final PeerFormats peers;
+  private OptionalInt hostsLevel;
+  private boolean couldRaise;
 
-  /**
-   * For a node that can read formats up to {@code supported}.
-   *
-   * @param eras the configurations, of which the active one and later ones count
-   * @param format the version in the log
-   * @param cluster the id in the log
-   */
-  public LogFormatUpgrade(
-      NodeContext context, Supplier<KnownConfigurations> eras, TotalOrderBroadcast broadcast,
-      IntSupplier format, Supplier<ClusterId> cluster, int supported) {
+  /** The log, as far as this node has applied it. */
+  public interface Log {
+    int format();
+
+    ClusterId cluster();
+
+    /** At a leader: whether that includes all that earlier leaders may have decided. */
+    boolean isComplete();
+  }
+
+  /** {@code hostsLevel} is empty unless this node is a replica in a host. */
+  public LogFormatUpgrade(NodeContext context, Supplier<KnownConfigurations> eras,
+      TotalOrderBroadcast broadcast, Log log, PeerFormats peers, OptionalInt hostsLevel) {
     this.context = context;
     this.eras = eras;
     this.broadcast = broadcast;
-    this.format = format;
-    this.cluster = cluster;
-    this.supported = supported;
-    this.versions = new PeerFormats(context, supported);
-  }
-
-  @Override
-  public boolean logHas(Feature feature) {
-    return feature.isIn(format.getAsInt());
-  }
-
-  @Override
-  public boolean peerReads(NodeId peer, Feature feature) {
-    if (logHas(feature) || peer.equals(context.self())) {
-      return true;
-    }
-    versions.ask(peer);
-    return feature.isIn(versions.of(peer));
-  }
-
-  /** Whether that peer has said that it lacks the feature. Asks it if necessary. */
-  public boolean peerLacks(NodeId peer, Feature feature) {
-    return !peerReads(peer, feature) && versions.of(peer) > 0;
+    this.log = log;
+    this.peers = peers;
+    this.hostsLevel = hostsLevel;
   }
 
   public void start() {
@@ -81,61 +72,87 @@ public final class LogFormatUpgrade implements Formats {
 
   /** A new leader does not wait for the timer, so that a new cluster begins with today's rules. */
   public void endOfTurn() {
-    if (led != broadcast.leading()) {
-      led = !led;
+    if (couldRaise != canRaise()) {
+      couldRaise = !couldRaise;
+      tryToRaise();
+    }
+  }
+
+  /** A leader that is still applying the log must not take it for a new one. */
+  private boolean canRaise() {
+    return broadcast.leading() && (log.format() > NEW_LOG || isInHost() || log.isComplete());
+  }
+
+  public boolean isInHost() {
+    return hostsLevel.isPresent();
+  }
+
+  /** The hosts of this group have that level. */
+  public void onHostsLevel(int level) {
+    if (level > hostsLevel.orElseThrow()) {
+      hostsLevel = OptionalInt.of(level);
+      tryToRaise();
+    }
+  }
+
+  /** An operator wants that level. Nothing is kept: the request is repeated while it holds. */
+  public void onRequest(int level) {
+    int wanted = Math.min(level, Feature.HIGHEST_LEVEL);
+    if (broadcast.leading() && !isInHost() && agreed(wanted, peers::highestOf) == wanted) {
+      raise(wanted);
+    }
+  }
+
+  public void onMessage(NodeId from, LogFormat message) {
+    peers.onFormat(from, message);
+    if (!message.asks() && !isInHost()) {
       tryToRaise();
     }
   }
 
   private void tryToRaise() {
-    if (!broadcast.leading()) {
-      return;
-    }
-    int coming = format.getAsInt();
-    if (coming < supported) {
-      ask();
-      coming = Math.max(coming, raise());
-    }
-    if (Feature.CLUSTER_ID.isIn(coming) && !cluster.get().isKnown()) {
-      broadcast.broadcast(LogEntry.cluster(ClusterId.random(context.random())));
+    if (canRaise()) {
+      raise(hostsLevel.orElseGet(this::withoutOperator));
     }
   }
 
-  /** Auxiliaries stay idle until only their answers are missing. */
-  private void ask() {
-    boolean replicasAgree = others().filter(member -> member.role().learns())
-        .allMatch(member -> versions.of(member.id()) > ENTRIES_ONLY);
-    others().filter(member -> member.role().learns() || replicasAgree && supported > ENTRIES_ONLY)
-        .forEach(member -> versions.ask(member.id()));
+  private int withoutOperator() {
+    return log.format() == NEW_LOG
+        ? agreed(context.settings().get(LevelSettings.FIRST_LEVEL), peers::highestOf)
+        : agreed(LevelSettings.allowedLevel(context.settings()), peers::allowedBy);
   }
 
-  /** What a member supports without being asked. */
-  private static int leastOf(Member member) {
-    return member.role().learns() ? 0 : ENTRIES_ONLY;
+  /**
+   * The lowest of the own level and those of the others. Asks them only while the log could rise,
+   * and auxiliaries last, so that a cluster which stays at its level stays quiet.
+   */
+  private int agreed(int own, ToIntFunction<NodeId> ofPeer) {
+    return lowest(lowest(own, ofPeer, Role::learns), ofPeer, role -> !role.learns());
   }
 
-  private Stream<Member> others() {
+  private int lowest(int limit, ToIntFunction<NodeId> ofPeer, Predicate<Role> roles) {
+    if (limit <= log.format()) {
+      return limit;
+    }
+    List<NodeId> asked = processes().filter(member -> roles.test(member.role())).map(Member::id)
+        .filter(id -> !id.equals(context.self())).toList();
+    asked.forEach(peers::ask);
+    return asked.stream().mapToInt(ofPeer).reduce(limit, Math::min);
+  }
+
+  /** Those of the active era and of later ones; a member of several appears several times. */
+  public Stream<Member> processes() {
     KnownConfigurations known = eras.get();
     return new TreeMap<>(known.configurations()).tailMap(known.active()).values().stream()
-        .flatMap(configuration -> configuration.members().stream())
-        .filter(member -> member.isProcess() && !member.id().equals(context.self()));
+        .flatMap(configuration -> configuration.members().stream()).filter(Member::isProcess);
   }
 
-  /** Returns the version that all members support. */
-  private int raise() {
-    int common = others()
-        .mapToInt(member -> Math.max(leastOf(member), versions.of(member.id())))
-        .reduce(supported, Math::min);
-    if (common > format.getAsInt()) {
-      broadcast.broadcast(LogEntry.format(common));
+  private void raise(int level) {
+    if (level > log.format()) {
+      broadcast.broadcast(LogEntry.format(level));
     }
-    return common;
-  }
-
-  public void onMessage(NodeId from, LogFormat message) {
-    versions.onMessage(from, message);
-    if (!message.asks()) {
-      tryToRaise();
+    if (Feature.CLUSTER_ID.isIn(Math.max(level, log.format())) && !log.cluster().isKnown()) {
+      broadcast.broadcast(LogEntry.cluster(ClusterId.random(context.random())));
     }
   }
 }

@@ -1,54 +1,111 @@
 package io.synod.replication.log;
 
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
+import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.replication.limits.LevelSettings;
 import io.synod.retransmission.Durations;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 
 /**
- * The latest log format that each peer says it can read. Every release answers this question,
- * also in a cluster that decides nothing. An answer expires, because the peer may be restarted with
- * an earlier release. Loop thread only.
+ * The highest level that each peer says it can run, and the one that it allows without an operator.
+ * Every release tells the first, also in a cluster that decides nothing. An answer expires, because
+ * the peer may be restarted with an earlier release. Loop thread only.
  */
-final class PeerFormats {
+public final class PeerFormats implements Formats {
   private static final long ASK_NANOS = Durations.RESEND_MAX;
   private static final long VALID_NANOS = 3 * ASK_NANOS;
 
-  private record Answer(int version, long at) {}
+  private record Answer(int level, long at) {}
 
   private final NodeContext context;
-  private final int supported;
-  private final Map<NodeId, Answer> answers = new TreeMap<>();
+  private final IntSupplier format;
+  private final Map<NodeId, Answer> highest = new TreeMap<>();
+  private final Map<NodeId, Answer> allowed = new TreeMap<>();
   private final Map<NodeId, Long> askedAt = new TreeMap<>();
 
-  PeerFormats(NodeContext context, int supported) {
+  /** {@code format} is that of the applied log. */
+  public PeerFormats(NodeContext context, IntSupplier format) {
     this.context = context;
-    this.supported = supported;
+    this.format = format;
   }
 
-  /** The version that the peer has named in the last seconds; otherwise 0. */
-  int of(NodeId peer) {
-    Answer answer = answers.get(peer);
-    return answer == null || context.clock().nanos() - answer.at() > VALID_NANOS ? 0
-        : answer.version();
+  @Override
+  public boolean logHas(Feature feature) {
+    return feature.isIn(format.getAsInt());
+  }
+
+  @Override
+  public boolean peerReads(NodeId peer, Feature feature) {
+    if (logHas(feature) || peer.equals(context.self())) {
+      return true;
+    }
+    ask(peer);
+    return feature.isIn(highestOf(peer));
+  }
+
+  /** Whether that peer has said that it lacks the feature. Asks it if necessary. */
+  public boolean peerLacks(NodeId peer, Feature feature) {
+    return !peerReads(peer, feature) && highestOf(peer) > 0;
+  }
+
+  /** The level that the peer has named in the last seconds; otherwise 0. */
+  int highestOf(NodeId peer) {
+    return recent(highest.get(peer));
+  }
+
+  /** The same for the level that it allows. Releases without that key allow all that they run. */
+  int allowedBy(NodeId peer) {
+    int level = highestOf(peer);
+    return Feature.FINALIZING.isIn(level) ? Math.min(level, recent(allowed.get(peer))) : level;
+  }
+
+  private int recent(Answer answer) {
+    return answer == null || now() - answer.at() > VALID_NANOS ? 0 : answer.level();
+  }
+
+  /** The level that the peer has named after that time. If it has not, it is asked at once. */
+  public OptionalInt highestAfter(NodeId peer, long nanos) {
+    Answer answer = highest.get(peer);
+    if (answer != null && answer.at() - nanos > 0) {
+      return OptionalInt.of(answer.level());
+    }
+    askedAt.remove(peer);
+    ask(peer);
+    return OptionalInt.empty();
   }
 
   /** Asks the peer, at most once a second. */
   void ask(NodeId peer) {
-    long now = context.clock().nanos();
     Long last = askedAt.get(peer);
-    if (last == null || now - last >= ASK_NANOS) {
-      askedAt.put(peer, now);
-      context.effects().sendNow(peer, new LogFormat(supported, true));
+    if (last == null || now() - last >= ASK_NANOS) {
+      askedAt.put(peer, now());
+      context.effects().sendNow(peer, new LogFormat(Feature.HIGHEST_LEVEL, true));
     }
   }
 
-  void onMessage(NodeId from, LogFormat message) {
-    answers.put(from, new Answer(message.version(), context.clock().nanos()));
+  void onFormat(NodeId from, LogFormat message) {
+    highest.put(from, new Answer(message.version(), now()));
     if (message.asks()) {
-      context.effects().sendNow(from, new LogFormat(supported, false));
+      if (Feature.FINALIZING.isIn(message.version())) {
+        context.effects()
+            .sendNow(from, new AllowedLevel(LevelSettings.allowedLevel(context.settings())));
+      }
+      context.effects().sendNow(from, new LogFormat(Feature.HIGHEST_LEVEL, false));
     }
+  }
+
+  public void onAllowed(NodeId from, AllowedLevel message) {
+    allowed.put(from, new Answer(message.level(), now()));
+  }
+
+  private long now() {
+    return context.clock().nanos();
   }
 }

@@ -1,8 +1,11 @@
 package io.synod.replication.log;
 
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
+import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
@@ -11,59 +14,149 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
+import io.synod.replication.limits.LevelSettings;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** The leader n1 reads format 3; the log has format 1. */
+/** The node n1 leads. */
 class LogFormatUpgradeTest {
+  private static final int HIGHEST = Feature.HIGHEST_LEVEL;
+  private static final LogFormat QUESTION = new LogFormat(HIGHEST, true);
+
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
-  private int format = 1;
+  private int format;
+  private boolean complete = true;
+  private OptionalInt hostsLevel = OptionalInt.empty();
   private KnownConfigurations eras = KnownConfigurations.initial(LayerHarness.THREE);
-  private final LogFormatUpgrade upgrade = new LogFormatUpgrade(
-      harness.context(Settings.DEFAULTS), () -> eras, broadcast, () -> format,
-      () -> ClusterId.NONE, 3);
+  private PeerFormats peers;
+  private LogFormatUpgrade upgrade;
 
-  @BeforeEach
-  void lead() {
+  private final class Log implements LogFormatUpgrade.Log {
+    @Override
+    public int format() {
+      return format;
+    }
+
+    @Override
+    public ClusterId cluster() {
+      return new ClusterId(7);
+    }
+
+    @Override
+    public boolean isComplete() {
+      return complete;
+    }
+  }
+
+  private void lead(int level, String key) {
+    format = level;
+    NodeContext context = harness.context(Settings.DEFAULTS.with(LevelSettings.FINALIZE, key));
+    peers = new PeerFormats(context, () -> format);
+    upgrade = new LogFormatUpgrade(context, () -> eras, broadcast, new Log(), peers, hostsLevel);
     broadcast.leading(true);
     upgrade.start();
-    harness.advance(1000);
+    upgrade.endOfTurn();
+  }
+
+  private void runs(NodeId peer, int level) {
+    upgrade.onMessage(peer, new LogFormat(level, false));
+  }
+
+  private void allows(NodeId peer, int level) {
+    peers.onAllowed(peer, new AllowedLevel(level));
+    runs(peer, HIGHEST);
+  }
+
+  private void allAllowEverything() {
+    allows(N2, HIGHEST);
+    allows(N3, HIGHEST);
   }
 
   @Test
-  void theFormatIsRaisedToTheHighestThatAllReplicasRead() {
-    assertThat(harness.takeSent()).containsExactly(
-        new LayerHarness.Sent(LayerHarness.N2, new LogFormat(3, true)),
-        new LayerHarness.Sent(LayerHarness.N3, new LogFormat(3, true)));
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
-    harness.advance(1000);
+  void aNewLogGetsTheHighestLevelWhateverTheKeysSay() {
+    lead(1, LevelSettings.MANUAL);
+    assertThat(harness.takeSent())
+        .containsExactly(new LayerHarness.Sent(N2, QUESTION), new LayerHarness.Sent(N3, QUESTION));
+    allows(N2, 0);
     assertThat(broadcast.take()).as("nothing is known of n3").isEmpty();
-    upgrade.onMessage(LayerHarness.N3, new LogFormat(2, false));
-    assertThat(broadcast.take()).as("at once").containsExactly(LogEntry.format(2));
-    format = 3;
-    harness.takeSent();
-    harness.advance(3000);
-    assertThat(harness.takeSent()).as("nothing is left to be asked").isEmpty();
+    allows(N3, 0);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(HIGHEST));
   }
 
   @Test
-  void anOldReplicaPreventsANewFormat() {
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
-    upgrade.onMessage(LayerHarness.N3, new LogFormat(1, false));
-    harness.advance(5000);
+  void aLogThatIsNotAppliedYetIsNotTakenForANewOne() {
+    complete = false;
+    lead(1, LevelSettings.DEFAULT);
+    allAllowEverything();
     assertThat(broadcast.take()).isEmpty();
   }
 
   @Test
-  void anAuxiliaryProcessOfAPendingEraMustSupportEveryFormatAbove2() {
+  void theEarliestReleaseLimitsTheLevel() {
+    lead(2, LevelSettings.AUTO);
+    allows(N2, HIGHEST);
+    runs(N3, 3);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(3));
+  }
+
+  @Test
+  void byDefaultTheLevelRisesTo4AndThenTheLeaderIsQuiet() {
+    lead(3, LevelSettings.DEFAULT);
+    allAllowEverything();
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(4));
+    format = 4;
+    harness.takeSent();
+    harness.advance(5000);
+    assertThat(broadcast.take()).isEmpty();
+    assertThat(harness.takeSent()).isEmpty();
+  }
+
+  @Test
+  void theMostCautiousMemberCounts() {
+    lead(4, LevelSettings.AUTO);
+    allows(N2, HIGHEST);
+    runs(N3, HIGHEST); // the message with its key is lost
+    allows(N3, 0);
+    assertThat(broadcast.take()).isEmpty();
+    allows(N3, HIGHEST);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(HIGHEST));
+  }
+
+  @Test
+  void anOperatorOverrulesTheKeysButNoEarlierRelease() {
+    lead(3, LevelSettings.MANUAL);
+    allows(N2, 0);
+    runs(N3, 4);
+    upgrade.onRequest(HIGHEST);
+    allows(N3, 0);
+    assertThat(broadcast.take()).as("a refused request is not kept").isEmpty();
+    upgrade.onRequest(HIGHEST + 1);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(HIGHEST));
+  }
+
+  @Test
+  void aGroupHasTheLevelOfItsHostsAndAsksNobody() {
+    hostsLevel = OptionalInt.of(3);
+    lead(1, LevelSettings.AUTO);
+    allAllowEverything();
+    upgrade.onRequest(HIGHEST);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(3));
+    upgrade.onHostsLevel(HIGHEST);
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(HIGHEST));
+    assertThat(harness.takeSent()).isEmpty();
+  }
+
+  @Test
+  void anAuxiliaryProcessOfAPendingEraCountsAndIsAskedLast() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
     Member auxiliary = new Member(
         NodeId.of("a"), Incarnation.FIRST_STORE, URI.create("node://a:1"), Role.AUXILIARY);
@@ -72,45 +165,44 @@ class LogFormatUpgradeTest {
         NodeId.of("w"), Incarnation.FIRST_STORE, URI.create("s3://b/w"), Role.AUXILIARY));
     eras = new KnownConfigurations(Era.ZERO, new Era(1), Map.of(
         Era.ZERO, LayerHarness.THREE, new Era(1), LayerHarness.THREE.members(members)));
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
-    upgrade.onMessage(LayerHarness.N3, new LogFormat(3, false));
-    assertThat(broadcast.take()).containsExactly(LogEntry.format(2));
-    upgrade.onMessage(auxiliary.id(), new LogFormat(3, false));
+    lead(1, LevelSettings.DEFAULT);
+    harness.takeSent();
+    allAllowEverything();
+    assertThat(harness.takeSent()).containsExactly(new LayerHarness.Sent(auxiliary.id(), QUESTION));
+    runs(auxiliary.id(), 3);
     assertThat(broadcast.take()).as("a witness is no process").containsExactly(LogEntry.format(3));
   }
 
   @Test
   void aPeerGetsNewMessagesWhileItSaysThatItReadsThem() {
-    broadcast.leading(false);
-    harness.advance(1000);
-    harness.takeSent();
-    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isFalse();
-    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isFalse();
-    assertThat(harness.takeSent()).as("asked once")
-        .containsExactly(new LayerHarness.Sent(LayerHarness.N2, new LogFormat(3, true)));
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
-    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isTrue();
-    assertThat(upgrade.logHas(Feature.NOTES)).isFalse();
+    lead(3, LevelSettings.MANUAL);
+    assertThat(peers.peerReads(N2, Feature.CHAIN)).isFalse();
+    assertThat(peers.peerReads(N2, Feature.CHAIN)).isFalse();
+    assertThat(harness.takeSent()).as("once").containsExactly(new LayerHarness.Sent(N2, QUESTION));
+    runs(N2, 4);
+    assertThat(peers.peerReads(N2, Feature.CHAIN)).isTrue();
     harness.advance(4000);
-    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).as("it may have gone back")
-        .isFalse();
-    format = 3;
-    assertThat(upgrade.peerReads(LayerHarness.N2, Feature.LINK_PROBES)).isTrue();
+    assertThat(peers.peerReads(N2, Feature.CHAIN)).as("it may have gone back").isFalse();
+    format = 4;
+    assertThat(peers.peerReads(N2, Feature.CHAIN)).isTrue();
   }
 
   @Test
-  void anOldAnswerRaisesNoFormat() {
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
+  void anOldAnswerRaisesNoLevel() {
+    lead(3, LevelSettings.AUTO);
+    allows(N2, HIGHEST);
     harness.advance(4000);
-    upgrade.onMessage(LayerHarness.N3, new LogFormat(3, false));
+    allows(N3, HIGHEST);
     assertThat(broadcast.take()).isEmpty();
   }
 
   @Test
-  void aRequestForTheFormatIsAnswered() {
-    harness.takeSent();
-    upgrade.onMessage(LayerHarness.N2, new LogFormat(2, true));
-    assertThat(harness.takeSent())
-        .containsExactly(new LayerHarness.Sent(LayerHarness.N2, new LogFormat(3, false)));
+  void anEarlierReleaseGetsOnlyTheAnswerThatItCanRead() {
+    lead(3, LevelSettings.MANUAL);
+    upgrade.onMessage(N2, new LogFormat(4, true));
+    upgrade.onMessage(N3, QUESTION);
+    LogFormat answer = new LogFormat(HIGHEST, false);
+    assertThat(harness.takeSent()).containsExactly(new LayerHarness.Sent(N2, answer),
+        new LayerHarness.Sent(N3, new AllowedLevel(0)), new LayerHarness.Sent(N3, answer));
   }
 }

@@ -118,8 +118,8 @@ public final class HostMutants {
 
     @Override
     public HostContext.Running start(ReplicaPlan plan) {
-      return inner.start(new ReplicaPlan(
-          plan.group(), plan.copy(), ofHost, plan.fresh(), plan.master(), plan.link()));
+      return inner.start(new ReplicaPlan(plan.group(), plan.copy(), ofHost,
+          plan.fresh(), plan.level(), plan.master(), plan.link()));
     }
   }
 
@@ -132,8 +132,8 @@ public final class HostMutants {
     @Override
     public HostContext.Running start(ReplicaPlan plan) {
       ReplicaPlan.Link link = new Silent(plan.link());
-      return inner.start(new ReplicaPlan(
-          plan.group(), plan.copy(), plan.incarnation(), plan.fresh(), plan.master(), link));
+      return inner.start(new ReplicaPlan(plan.group(), plan.copy(), plan.incarnation(),
+          plan.fresh(), plan.level(), plan.master(), link));
     }
   }
 

@@ -149,7 +149,7 @@ public final class CutTaker {
       all.add("the backup may contain only a part of a transaction, because " + rejections.size()
           + " of the groups could not hold theirs, such as " + rejections.firstKey() + " ("
           + rejections.get(rejections.firstKey()) + "). Start all hosts with the new releases of"
-          + " Synod and the application, and repeat the backup");
+          + " Synod and the application, run 'synod upgrade finalize', and repeat the backup");
     }
     return all;
   }

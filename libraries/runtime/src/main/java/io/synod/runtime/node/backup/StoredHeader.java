@@ -1,5 +1,6 @@
 package io.synod.runtime.node.backup;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
@@ -60,16 +61,30 @@ public record StoredHeader(String cluster, InstanceId last, String variant, Stri
         new ByteArrayInputStream(bytes()), BackupFrames.pack(bytes(), snapshot));
   }
 
+  /** The same in a version that every release reads which can run a cluster of that level. */
+  public InputStream pack(InputStream snapshot, int level) {
+    // Level 1 is that of a new log, which no earlier release needs to restore.
+    if (Feature.GROUP_BACKUPS.isIn(level) || level == 1) {
+      return pack(snapshot);
+    }
+    return Feature.BACKUP_CHECKSUMS.isIn(level)
+        ? new StoredHeader(cluster, last, "", "").pack(snapshot)
+        : new SequenceInputStream(new ByteArrayInputStream(bytes(WITHOUT_FRAMES)), snapshot);
+  }
+
   byte[] bytes() {
+    return bytes(variant.isEmpty() && part.isEmpty() ? WITHOUT_GROUP : VERSION);
+  }
+
+  private byte[] bytes(int version) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     try {
-      boolean ofGroup = !variant.isEmpty() || !part.isEmpty();
       out.writeLong(MAGIC);
-      out.writeInt(ofGroup ? VERSION : WITHOUT_GROUP);
+      out.writeInt(version);
       out.writeUTF(cluster);
       out.writeLong(last.number());
-      if (ofGroup) {
+      if (version > WITHOUT_GROUP) {
         out.writeUTF(variant);
         out.writeUTF(part);
       }

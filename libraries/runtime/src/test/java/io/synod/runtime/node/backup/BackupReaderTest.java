@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupReaderTest {
   private static final StoredHeader HEADER = new StoredHeader("c", InstanceId.of(7), "", "");
@@ -58,6 +60,16 @@ class BackupReaderTest {
     for (int length : List.of(0, 1, 64 << 10, (64 << 10) + 1)) {
       assertContains(backup(snapshot(length)), snapshot(length));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 2", "4, 3"})
+  void aBackupHasTheVersionOfItsLevel(int level, int version) throws IOException {
+    byte[] backup = new StoredHeader("c", InstanceId.of(7), "paxos", "")
+        .pack(new ByteArrayInputStream(snapshot(9)), level).readAllBytes();
+    assertThat(StoredHeader.readVersion(new ByteArrayInputStream(backup))).isEqualTo(version);
+    assertThat(BackupReader.open(new ByteArrayInputStream(backup)).content())
+        .hasBinaryContent(snapshot(9));
   }
 
   @Test

@@ -1,11 +1,14 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Settings;
 import io.synod.host.HostSettings;
+import io.synod.host.Request;
 import io.synod.host.directory.Copy;
 import io.synod.register.readlease.LeaseSettings;
+import io.synod.replication.limits.LevelSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.SimulationReport;
@@ -17,6 +20,7 @@ import io.synod.testkit.simulator.fault.FaultTargets;
 import io.synod.testkit.simulator.fault.LeaseFaults;
 import io.synod.testkit.simulator.fault.Obstacles;
 import io.synod.testkit.simulator.fault.PassiveFaults;
+import io.synod.testkit.simulator.run.Finalizing;
 import io.synod.testkit.simulator.run.IdlePeriod;
 import io.synod.testkit.simulator.run.Phase;
 import io.synod.testkit.simulator.run.ProgramRun;
@@ -47,6 +51,7 @@ public final class HostCluster implements Subject {
   private final FaultScheduler faults;
   private final HostOperator operator;
   private final HostRecovery recovery;
+  private final Finalizing finalizing;
 
   private HostCluster(SimulationOptions options, HostOptions hosts) {
     this.options = options;
@@ -54,7 +59,9 @@ public final class HostCluster implements Subject {
     FaultChoice choice = new FaultChoice(
         draws, options, kind -> Obstacles.ofHosts(kind, hosts.variants()), Set.of());
     SeededRandom random = draws.stream("hosts");
-    Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
+    int level = hosts.variants().get(0).settings().get(LevelSettings.FIRST_LEVEL);
+    Settings settings = Finalizing.beginningAt(level, Settings.DEFAULTS)
+        .with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
         .with(FixedLimit.TIMES_LEAST, choice.on().contains(FaultKind.SMALL_LIMITS) ? 1 : 0);
     int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
     this.world = new HostWorld(options, hosts.with(choice::prepared),
@@ -64,6 +71,24 @@ public final class HostCluster implements Subject {
     this.faults = scheduler(choice);
     this.operator = new HostOperator(world);
     this.recovery = new HostRecovery(world, operator);
+    this.finalizing = new Finalizing(setup(), settings, () -> world.running().stream()
+        .flatMap(host -> host.replicas().stream()).flatMap(replica -> replica.core().stream()),
+        this::finalizeAt);
+  }
+
+  private void finalizeAt(int index, Runnable onSuccess) {
+    world.hosts.get(index).running().ifPresent(host -> host.ask(
+        core -> core.administration().finalizeUpgrade(new Request<>() {
+          @Override
+          public void done(UpgradeStatus status) {
+            onSuccess.run();
+          }
+
+          @Override
+          public void failed(RuntimeException why) {
+            world.log(() -> "not finalized: " + why.getMessage());
+          }
+        })));
   }
 
   /** For a trace, the seed first runs without it, to find the group and all its replicas. */
@@ -125,6 +150,7 @@ public final class HostCluster implements Subject {
   @Override
   public void begin() {
     operator.start();
+    finalizing.begin();
     world.program.ifPresent(present -> {
       operator.keepGroups();
       present.start(new ProgramRun(setup(), new GroupLogs(world, operator)));
@@ -150,7 +176,8 @@ public final class HostCluster implements Subject {
 
   @Override
   public List<Phase> phases() {
-    List<Phase> all = new ArrayList<>(List.of(Phase.of(FaultKind.IDLE, faults, this::rest)));
+    List<Phase> all = new ArrayList<>(
+        List.of(finalizing.completion(), Phase.of(FaultKind.IDLE, faults, this::rest)));
     all.addAll(new HostProcedures(world, options, faults).phases());
     return all;
   }

@@ -13,6 +13,8 @@ import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
 import io.synod.host.replica.HostedReplica;
+import io.synod.node.NodeCore;
+import io.synod.node.Surroundings;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
@@ -74,6 +76,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private ReplicaRecords records;
 
   private SimulatedEffects effects;
+  private SimulatedReplica node;
   private NodeProcess process;
   private SnapshotDriver snapshots;
   private PassiveAcceptorDriver passives;
@@ -111,20 +114,21 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     AlteredParts parts = AlteredParts.of(variant, inputs(),
         sound -> world.alteration.replica(world.options.alteration().apply(sound), plan))
         .observed();
-    SimulatedReplica node =
-        SimulatedReplica.of(variant, parts, world.alteration.peers(new PeerNetwork() {
-          @Override
-          public boolean keepsStrangersOut() {
-            return true;
-          }
+    PeerNetwork network = world.alteration.peers(new PeerNetwork() {
+      @Override
+      public boolean keepsStrangersOut() {
+        return true;
+      }
 
-          @Override
-          public boolean willAnswer(NodeId id) {
-            boolean will = replica.willAnswer(id);
-            restart.filter(watch -> !will).ifPresent(watch -> watch.excuse(id));
-            return will;
-          }
-        }));
+      @Override
+      public boolean willAnswer(NodeId id) {
+        boolean will = replica.willAnswer(id);
+        restart.filter(watch -> !will).ifPresent(watch -> watch.excuse(id));
+        return will;
+      }
+    });
+    node = SimulatedReplica.of(
+        variant, parts, Surroundings.none().with(network).inHostsAt(plan.level()));
     process = parts.finished(node);
     gateway = GatewayLoop.gateway(
         node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
@@ -329,6 +333,10 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   /** Empty before its first turn, and after its end. */
   Optional<NodeProcess> process() {
     return Optional.ofNullable(process).filter(any -> loop.runs());
+  }
+
+  Optional<NodeCore> core() {
+    return process().map(any -> node.core());
   }
 
   /** Empty in a replica of the master. */

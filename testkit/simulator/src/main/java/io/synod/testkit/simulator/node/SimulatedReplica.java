@@ -77,18 +77,17 @@ public final class SimulatedReplica implements NodeProcess {
 
     NodeProcess create(NodeInputs world, PeerNetwork network) {
       AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-      return new Altered(parts, of(variant, parts, network));
+      return new Altered(parts, of(variant, parts, Surroundings.none().with(network)));
     }
   }
 
   /** The node inside the wrappers of these parts. */
-  public static SimulatedReplica of(Variant variant, AlteredParts parts, PeerNetwork network) {
+  public static SimulatedReplica of(Variant variant, AlteredParts parts, Surroundings process) {
     NodeInputs inputs = parts.world();
     ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
         new LayerInputs(variant.register().stable(), inputs.master(), inputs.machine(),
             inputs.snapshots()));
-    Surroundings around =
-        Surroundings.none().with(network).with(settingsOf(variant, parts.context().settings()));
+    Surroundings around = process.with(settingsOf(variant, parts.context().settings()));
     if (inputs.passives() != null) {
       around = around.with(PassiveProxies.compose(inputs.passives(), parts.context(),
           context -> new LogReconfigPlugin().create(context)));

@@ -100,6 +100,7 @@ public final class NodeCluster implements Subject {
   private final Findings findings;
   private final FirstApplications firsts;
   private final RunParts parts;
+  private final Finalizing finalizing;
   private Optional<LastingFaultPhase> lasting = Optional.empty();
 
   public NodeCluster(SimulationOptions options) {
@@ -145,6 +146,7 @@ public final class NodeCluster implements Subject {
         !on.contains(FaultKind.CLOCK_BEYOND), options.alteration()));
     this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
         networkFaults, passives, master, copies, findings);
+    this.finalizing = finalizing();
     master.onRequest(eras::masterAsked);
     if (VariantTraits.of(variant).mayHaveOneLeft()) {
       faults.budget().onlyWhile(parts::tolerates);
@@ -153,6 +155,13 @@ public final class NodeCluster implements Subject {
       // Drawn configurations survive one loss, but the size or the quorums of the first may not.
       faults.budget().onlyWhile(parts::goesOnWithout);
     }
+  }
+
+  private Finalizing finalizing() {
+    return new Finalizing(setup(), variant.settings(),
+        () -> reconfigurer.members().stream().filter(SimulatedNode::up).map(SimulatedNode::core),
+        (i, onSuccess) -> nodes.get(i).event(() -> nodes.get(i).core().upgrade()
+            .finalizeUpgrade(status -> onSuccess.run(), refusal -> {})));
   }
 
   private Configuration first(Variant of, int size) {
@@ -314,6 +323,7 @@ public final class NodeCluster implements Subject {
   @Override
   public void begin() {
     workload.start();
+    finalizing.begin();
     if (faults.on().contains(FaultKind.REPEATED_REQUESTS)) {
       faults.happened(FaultKind.REPEATED_REQUESTS); // once: it is a habit of the clients
     }
@@ -350,7 +360,7 @@ public final class NodeCluster implements Subject {
   public List<Phase> phases() {
     boolean quorum = !faults.on().isEmpty() && options.script() == null
         && simulator.stream("quorum phase").nextBoolean();
-    List<Phase> all = new ArrayList<>(List.of(
+    List<Phase> all = new ArrayList<>(List.of(finalizing.completion(),
         Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
         Phase.when(lasting.filter(phase -> !phase.beginsAtOnce()).isPresent(),
             () -> lasting.orElseThrow().run()),
