@@ -149,9 +149,10 @@ class ServerClusterTest {
   void aKillOfAllNodesLosesNoCommand() {
     try (Incrementers load = new Incrementers(cluster, "all", CLIENTS)) {
       load.awaitMore();
-      cluster.kill(0, 1, 2);
-      cluster.startMissing();
-      load.awaitMore();
+      load.during(() -> {
+        cluster.kill(0, 1, 2);
+        cluster.startMissing();
+      });
       load.endAndCheck();
     }
   }

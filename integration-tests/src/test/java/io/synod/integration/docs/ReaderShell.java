@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -122,8 +123,10 @@ final class ReaderShell implements AutoCloseable {
 
   /** A change of members ends when a quorum knows it, so a new member may know it a bit later. */
   private String runInShell(String line) {
-    String printed = await().atMost(TIMEOUT).pollInSameThread().pollDelay(Duration.ZERO)
-        .until(() -> enter(line), text -> !NOT_YET_MEMBER.matcher(text).find());
+    Predicate<String> tooEarly = NOT_YET_MEMBER.asPredicate();
+    String first = enter(line);
+    String printed = !tooEarly.test(first) ? first : await().atMost(ChildProcess.TIMEOUT)
+        .pollInSameThread().until(() -> enter(line), tooEarly.negate());
     assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
     return printed;
   }

@@ -53,10 +53,11 @@ class MovingServersTest {
   void allMembersAreReplacedInOneStepUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "move", CLIENTS)) {
       load.awaitMore();
-      JsonNode moved = set(0, NEW.stream().map(cluster::seats).toList());
-      assertThat(texts(moved.path("safeToStop"))).containsExactlyInAnyOrder("n1", "n2", "n3");
-
-      cluster.members(NEW);
+      load.during(() -> {
+        JsonNode moved = set(0, NEW.stream().map(cluster::seats).toList());
+        assertThat(texts(moved.path("safeToStop"))).containsExactlyInAnyOrder("n1", "n2", "n3");
+        cluster.members(NEW);
+      });
       for (int i : OLD) {
         ChildProcess.Result ended = cluster.node(i).terminate();
         assertThat(ended.exit()).as(ended.err()).isZero();

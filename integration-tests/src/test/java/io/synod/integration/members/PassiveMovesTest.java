@@ -59,12 +59,10 @@ class PassiveMovesTest {
       whileADatabaseHangs(() -> load.awaitMore());
       load.during(() -> cluster.set("majority", cluster.processes("acceptor"),
           PassiveAddresses.disks(directory, 2)));
-      cluster.set(
-          "cheap", Stream.of(cluster.seats(0, 1), cluster.seats(2) + "=auxiliary"),
-          Stream.of());
       cluster.members(List.of(0, 1));
-      load.awaitMore();
-      cluster.set("majority", cluster.processes("acceptor"), Stream.of());
+      load.during(() -> cluster.set(
+          "cheap", Stream.of(cluster.seats(0, 1), cluster.seats(2) + "=auxiliary"), Stream.of()));
+      load.during(() -> cluster.set("majority", cluster.processes("acceptor"), Stream.of()));
       cluster.members(List.of(0, 1, 2));
       load.awaitMore();
       load.endAndCheck();
