@@ -5,10 +5,13 @@ import static io.synod.host.directory.Cluster.shape;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.StateMachine;
 import io.synod.reconfig.master.MasterState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,9 +26,25 @@ class DirectoryTest {
   private final Cluster cluster = new Cluster("", "", "");
   private final Directory directory = cluster.directory;
 
+  private record InLog(InstanceId instance, long timeMillis, int logFormat)
+      implements StateMachine.Context {}
+
+  private void apply(Order order, int level) {
+    directory.apply(new InLog(InstanceId.of(1), 1, level), ByteBuffer.wrap(order.encode()));
+  }
+
+  @Test
+  void aHostBelowTheLevelIsRefusedOnlyWhereAllReplicasDoSo() {
+    int level = Feature.ENFORCED_LEVEL.level();
+    Order.Register old = cluster.start(4, 4, "", 0, 99);
+    assertThatThrownBy(() -> apply(old, level)).hasMessageContaining("has level " + level);
+    apply(old, level - 1);
+    assertThat(cluster.entries().host(Cluster.host(4))).isPresent();
+  }
+
   private void assertRefused(Order order, String reason) {
     Changes before = cluster.entries().all();
-    assertThatThrownBy(() -> directory.apply(null, ByteBuffer.wrap(order.encode())))
+    assertThatThrownBy(() -> apply(order, Feature.HOSTS.level()))
         .isInstanceOf(CommandRejectedException.class).hasMessageContaining(reason);
     assertThat(cluster.entries().all()).isEqualTo(before);
   }
