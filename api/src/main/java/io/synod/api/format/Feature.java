@@ -49,6 +49,8 @@ public enum Feature {
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
   FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent");
 
+  /** The format of a log that has no level yet. */
+  public static final int NEW_LOG = 1;
   /** The highest level that this release can run. */
   public static final int HIGHEST_LEVEL =
       Stream.of(values()).mapToInt(Feature::level).max().orElseThrow();

@@ -102,8 +102,11 @@ public sealed interface ReplicationMessage extends Message {
    */
   record LogFormat(int version, boolean asks) implements ReplicationMessage {}
 
-  /** Up to this level, the sender lets the log rise without an operator. Precedes its format. */
-  record AllowedLevel(int level) implements ReplicationMessage {}
+  /**
+   * Up to this level, the sender lets the log rise without an operator. With {@code asks}, the
+   * receiver answers with its own.
+   */
+  record AllowedLevel(int level, boolean asks) implements ReplicationMessage {}
 
   /** An operator asks the leader to raise the log to this level. */
   record RaiseLevel(int level) implements ReplicationMessage {}

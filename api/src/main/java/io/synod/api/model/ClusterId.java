@@ -4,8 +4,8 @@ import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /**
- * Tells a cluster from all others, also from those with the same name. The log decides it when all
- * members run a release with log format 4, and it never changes. A restored backup gets a new one.
+ * Tells a cluster from all others, also from those with the same name. The log decides it when the
+ * cluster has reached level 4, and it never changes. A restored backup gets a new one.
  */
 public record ClusterId(long number) {
   /** For a node that does not know the id of its cluster, perhaps because there is none yet. */

@@ -195,7 +195,11 @@ final class PeerMessages {
         },
         in -> new LogFormat(in.count(), in.flag()));
     registry.add(WireIds.ALLOWED_LEVEL, AllowedLevel.class,
-        (out, m) -> out.count(m.level()), in -> new AllowedLevel(in.count()));
+        (out, m) -> {
+          out.count(m.level());
+          out.writeBoolean(m.asks());
+        },
+        in -> new AllowedLevel(in.count(), in.flag()));
     registry.add(WireIds.RAISE_LEVEL, RaiseLevel.class,
         (out, m) -> out.count(m.level()), in -> new RaiseLevel(in.count()));
     registry.add(WireIds.SKIP, Skip.class,

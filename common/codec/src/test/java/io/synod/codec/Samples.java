@@ -212,7 +212,7 @@ final class Samples {
         new Skip(AT, 17, Skip.SkipStatus.WANTED), new Skip(AT, 0, Skip.SkipStatus.SKIPPED),
         new LinkMessage.Arriving(), new LinkMessage.Receiving(), new LinkMessage.Probe(-8),
         new LinkMessage.Echo(-8), new AwaitForwarded(-8), new ForwardedDecided(-8, AT),
-        new AllowedLevel(4), new RaiseLevel(5),
+        new AllowedLevel(4, true), new RaiseLevel(5),
         new RequestTime(-8), new TimeReply(-8, 1L << 41, 1L << 40, -1, Long.MAX_VALUE),
         new BallotStarted(HIGHEST, STORE, AT), new ConfigurationActive(new Era(5), configuration()),
         new RequestReconfiguration(-7, new Era(4), configuration()), news(Optional.empty()),

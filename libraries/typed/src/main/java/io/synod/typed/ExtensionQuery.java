@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Carries a query that is an {@link Extension}. A replica that does not know it would log it as a
- * fault of the application. So it travels behind an {@link Announcement}, which every release
- * answers without reading on.
+ * fault of the application. So it travels behind an {@link Announcement}, which every release with
+ * transactions answers without reading on.
  */
 final class ExtensionQuery {
   /** No node has that name. */

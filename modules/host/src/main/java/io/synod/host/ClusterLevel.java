@@ -56,7 +56,7 @@ final class ClusterLevel {
   }
 
   private int withoutOperator() {
-    return mayBeNew && hasFounded()
+    return mayBeNew && hasFounded() && entries.size() == 1 // only the master: no data yet
         ? Math.min(context.settings().get(LevelSettings.FIRST_LEVEL), lowest(Profile::highestLevel))
         : lowest(Profile::allowedLevel);
   }

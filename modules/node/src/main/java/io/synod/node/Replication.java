@@ -110,7 +110,7 @@ public final class Replication {
     } else if (message instanceof ReplicationMessage.StateHash m) {
       verifier.onAnswer(from, m);
     } else if (message instanceof ReplicationMessage.AllowedLevel m) {
-      formats.onAllowed(from, m);
+      upgrade.onMessage(from, m);
     } else if (message instanceof ReplicationMessage.RaiseLevel m) {
       upgrade.onRequest(m.level());
     } else {
@@ -231,7 +231,7 @@ public final class Replication {
     @Override
     public boolean isComplete() {
       TotalOrderBroadcast log = layers.broadcast();
-      return log.decided().equals(InstanceId.NONE) && layers.consensus().inFlight() == 0
+      return log.decided().equals(replica.applied()) && layers.consensus().inFlight() == 0
           || log.leadingSince().filter(first -> !replica.applied().before(first)).isPresent();
     }
   }

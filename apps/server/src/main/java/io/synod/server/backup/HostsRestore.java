@@ -1,5 +1,6 @@
 package io.synod.server.backup;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.host.backup.Blocking;
@@ -94,7 +95,8 @@ final class HostsRestore {
         return shards.get();
       } else if (System.nanoTime() - since > FOUNDING.toNanos()) {
         throw new StorageException("the hosts have not agreed on their shards yet: start all of"
-            + " synod.members with this release, and see 'synod status'");
+            + " synod.members with this release, and see 'synod status'. An upgraded cluster needs"
+            + " level " + Feature.CONSTANTS.level() + " for that: see 'synod upgrade status'");
       }
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }

@@ -1,6 +1,7 @@
 package io.synod.server.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.format.Feature;
 import java.io.PrintWriter;
 
 /** Prints how far an upgrade is, for {@code synod status} and {@code synod upgrade}. */
@@ -25,7 +26,7 @@ public final class UpgradeText {
 
   /** Prints what finalizing would do, and an empty line; nothing if the upgrade is final. */
   public static void printWaiting(JsonNode status, PrintWriter out) {
-    if (status.path("level").asInt() == 1) {
+    if (status.path("level").asInt() == Feature.NEW_LOG) {
       out.println("This node knows no level yet. A new cluster gets one when all members run.");
       out.println();
     } else if (isOpen(status)) {

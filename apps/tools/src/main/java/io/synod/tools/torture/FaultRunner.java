@@ -122,7 +122,7 @@ final class FaultRunner {
   }
 
   /**
-   * Servers that are not members come first: when all members are upgraded, the log gets a format
+   * Servers that are not members come first: when all members are upgraded, the log may get a level
    * that the earlier release cannot read.
    */
   private Optional<Integer> nextUpgrade() {
@@ -198,7 +198,7 @@ final class FaultRunner {
     return scene.all().stream().allMatch(scene.cluster::isAlive);
   }
 
-  /** The cluster raises the log format once a change removes the last member of the old release. */
+  /** The cluster may raise its level once a change removes the last member of the old release. */
   private boolean wasRemovedBeforeItsUpgrade(int node) {
     return scene.cluster.hasEarlierRelease(node)
         && scene.members().stream().noneMatch(scene.cluster::hasEarlierRelease)

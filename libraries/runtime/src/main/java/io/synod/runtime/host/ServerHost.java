@@ -20,7 +20,7 @@ public interface ServerHost extends Host {
 
   /**
    * Stores a constant, unless it has a value. Completes with true when this host knows the value,
-   * and with false if nothing can be stored because some hosts run an earlier release.
+   * and with false if nothing can be stored at the level of the cluster.
    */
   CompletionStage<Boolean> define(String name, String value);
 

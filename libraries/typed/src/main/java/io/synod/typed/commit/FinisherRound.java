@@ -1,9 +1,12 @@
 package io.synod.typed.commit;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.typed.Command;
+import io.synod.typed.CommandFailedException;
 import io.synod.typed.Query;
+import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,10 +120,18 @@ final class FinisherRound {
     questions.forEach((group, ids) -> asked.add(others.surroundings()
         .ask(() -> others.group(group).submitAsync(command.apply(group, ids)))
         .thenAccept(answer -> answered.accept(ids, answer)).exceptionally(failure -> {
-          silent.put(group, Surroundings.reason(failure));
+          silent.put(group, reasonOfPartner(failure));
           return null;
         })));
     return all(asked);
+  }
+
+  /** Only an extension makes a command of the finisher malformed, and no fault of the user. */
+  private static String reasonOfPartner(Throwable failure) {
+    return failure.getCause() instanceof CommandFailedException failed
+        && Requests.isMalformed(failed)
+        ? Feature.TRANSACTION_EXTENSIONS.refusal("the automatic finisher")
+        : Surroundings.reason(failure);
   }
 
   private CompletableFuture<Void> finish(Map<TransactionId, Queue<Phase>> answers) {

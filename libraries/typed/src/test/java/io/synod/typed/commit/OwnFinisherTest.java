@@ -27,6 +27,7 @@ class OwnFinisherTest {
 
   private final Banks banks = new Banks();
   private final Banks.Group remote = banks.new Group();
+  private final Finisher finisher;
   private boolean losesOwnForget;
 
   OwnFinisherTest() {
@@ -41,7 +42,8 @@ class OwnFinisherTest {
         && Requests.command(Bank.TYPES, command) instanceof Forget forget
         && !forget.records().isEmpty() ? new CompletableFuture<>() : banks.east.submit(command),
         banks.east::read);
-    OwnFinisher.of(own, Optional.of("east"), banks.transactions, records).leadershipGained(1);
+    finisher = OwnFinisher.of(own, Optional.of("east"), banks.transactions, records);
+    finisher.leadershipGained(1);
   }
 
   /** Its client gets only so many commands through to each group. */
@@ -95,6 +97,15 @@ class OwnFinisherTest {
     banks.after(100, () -> banks.west.logFormat = Feature.HIGHEST_LEVEL);
     transfer(1, banks.west, 0);
     assertThat(inTheEast()).isEqualTo(new Counts(0, 0));
+  }
+
+  @Test
+  void itNamesTheLevelThatItLacks() {
+    banks.east.logFormat = 3;
+    banks.west.logFormat = 3;
+    transfer(2, banks.west, 2);
+    assertThat(finisher.problems()).singleElement().asString().contains("needs level 4")
+        .doesNotContain("application");
   }
 
   @Test

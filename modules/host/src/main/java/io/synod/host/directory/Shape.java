@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param roles of its copies, by position
  * @param passives acceptors that are no processes, as in {@code synod.members}
  * @param mastered whether the master decides its eras, as in Vertical Paxos
- * @param resolved empty for the master, and until all hosts read {@link Wire#VARIANTS}; each start
+ * @param resolved empty for the master, and until the level has stored variants; each start
  *     then resolves the name beneath the keys of its host
  */
 public record Shape(String variant, List<Role> roles, List<String> passives, boolean mastered,

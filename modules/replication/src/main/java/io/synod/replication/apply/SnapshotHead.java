@@ -41,7 +41,7 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
 
   /** Whether it shows the effect of an entry, which an old log cannot have had. */
   boolean wasChanged() {
-    return logFormat > 1 || limitsSet > 0 || tokens.value() > 0;
+    return logFormat > Feature.NEW_LOG || limitsSet > 0 || tokens.value() > 0;
   }
 
   void writeTo(DataOutputStream out) throws IOException {

@@ -2,6 +2,7 @@ package io.synod.replication.log;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.format.Feature;
+import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.KnownConfigurations;
@@ -35,8 +36,6 @@ import java.util.stream.Stream;
  * auxiliary processes count too, although they apply no entry. Loop thread only.
  */
 public final class LogFormatUpgrade {
-  private static final int NEW_LOG = 1;
-
   private final NodeContext context;
   private final Supplier<KnownConfigurations> eras;
   private final TotalOrderBroadcast broadcast;
@@ -80,7 +79,8 @@ public final class LogFormatUpgrade {
 
   /** A leader that is still applying the log must not take it for a new one. */
   private boolean canRaise() {
-    return broadcast.leading() && (log.format() > NEW_LOG || isInHost() || log.isComplete());
+    return broadcast.leading()
+        && (couldRaise || log.format() > Feature.NEW_LOG || isInHost() || log.isComplete());
   }
 
   public boolean isInHost() {
@@ -106,8 +106,16 @@ public final class LogFormatUpgrade {
   public void onMessage(NodeId from, LogFormat message) {
     peers.onFormat(from, message);
     if (!message.asks() && !isInHost()) {
+      if (canRaise() && log.format() > Feature.NEW_LOG && log.format() < peers.allowedHere()) {
+        peers.askAllowed(from);
+      }
       tryToRaise();
     }
+  }
+
+  public void onMessage(NodeId from, AllowedLevel message) {
+    peers.onAllowed(from, message);
+    tryToRaise();
   }
 
   private void tryToRaise() {
@@ -117,9 +125,9 @@ public final class LogFormatUpgrade {
   }
 
   private int withoutOperator() {
-    return log.format() == NEW_LOG
+    return log.format() == Feature.NEW_LOG
         ? agreed(context.settings().get(LevelSettings.FIRST_LEVEL), peers::highestOf)
-        : agreed(LevelSettings.allowedLevel(context.settings()), peers::allowedBy);
+        : agreed(peers.allowedHere(), peers::allowedBy);
   }
 
   /**

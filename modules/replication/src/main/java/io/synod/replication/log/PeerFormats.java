@@ -93,16 +93,26 @@ public final class PeerFormats implements Formats {
   void onFormat(NodeId from, LogFormat message) {
     highest.put(from, new Answer(message.version(), now()));
     if (message.asks()) {
-      if (Feature.FINALIZING.isIn(message.version())) {
-        context.effects()
-            .sendNow(from, new AllowedLevel(LevelSettings.allowedLevel(context.settings())));
-      }
       context.effects().sendNow(from, new LogFormat(Feature.HIGHEST_LEVEL, false));
     }
   }
 
-  public void onAllowed(NodeId from, AllowedLevel message) {
+  /** Asks what that peer allows, if its release can tell. */
+  void askAllowed(NodeId peer) {
+    if (Feature.FINALIZING.isIn(highestOf(peer))) {
+      context.effects().sendNow(peer, new AllowedLevel(allowedHere(), true));
+    }
+  }
+
+  void onAllowed(NodeId from, AllowedLevel message) {
     allowed.put(from, new Answer(message.level(), now()));
+    if (message.asks()) {
+      context.effects().sendNow(from, new AllowedLevel(allowedHere(), false));
+    }
+  }
+
+  int allowedHere() {
+    return LevelSettings.allowedLevel(context.settings());
   }
 
   private long now() {

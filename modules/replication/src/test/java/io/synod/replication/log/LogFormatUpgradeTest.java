@@ -72,7 +72,7 @@ class LogFormatUpgradeTest {
   }
 
   private void allows(NodeId peer, int level) {
-    peers.onAllowed(peer, new AllowedLevel(level));
+    peers.onAllowed(peer, new AllowedLevel(level, false));
     runs(peer, HIGHEST);
   }
 
@@ -197,12 +197,23 @@ class LogFormatUpgradeTest {
   }
 
   @Test
-  void anEarlierReleaseGetsOnlyTheAnswerThatItCanRead() {
+  void onlyAReleaseWithTheKeyIsAskedForIt() {
+    lead(3, LevelSettings.DEFAULT);
+    harness.takeSent();
+    runs(N2, 4);
+    runs(N3, HIGHEST);
+    assertThat(harness.takeSent())
+        .containsExactly(new LayerHarness.Sent(N3, new AllowedLevel(4, true)));
+    upgrade.onMessage(N3, new AllowedLevel(4, false));
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(4));
+  }
+
+  @Test
+  void questionsAreAnswered() {
     lead(3, LevelSettings.MANUAL);
-    upgrade.onMessage(N2, new LogFormat(4, true));
-    upgrade.onMessage(N3, QUESTION);
-    LogFormat answer = new LogFormat(HIGHEST, false);
-    assertThat(harness.takeSent()).containsExactly(new LayerHarness.Sent(N2, answer),
-        new LayerHarness.Sent(N3, new AllowedLevel(0)), new LayerHarness.Sent(N3, answer));
+    upgrade.onMessage(N2, QUESTION);
+    upgrade.onMessage(N2, new AllowedLevel(4, true));
+    assertThat(harness.takeSent()).map(LayerHarness.Sent::message)
+        .containsExactly(new LogFormat(HIGHEST, false), new AllowedLevel(0, false));
   }
 }

@@ -55,7 +55,7 @@ public final class StoppedReplica implements AutoCloseable {
       throws IOException {
     InstanceId last = state.replay(votes).last();
     return new FilterInputStream(
-        header.apply(last).pack(environment.whole(last, state::snapshot), state.level())) {
+        header.apply(last).pack(environment.whole(last, state::snapshot))) {
       @Override
       public void close() throws IOException {
         try {

@@ -63,8 +63,8 @@ public record StoredHeader(String cluster, InstanceId last, String variant, Stri
 
   /** The same in a version that every release reads which can run a cluster of that level. */
   public InputStream pack(InputStream snapshot, int level) {
-    // Level 1 is that of a new log, which no earlier release needs to restore.
-    if (Feature.GROUP_BACKUPS.isIn(level) || level == 1) {
+    // No earlier release needs to restore a new log.
+    if (Feature.GROUP_BACKUPS.isIn(level) || level == Feature.NEW_LOG) {
       return pack(snapshot);
     }
     return Feature.BACKUP_CHECKSUMS.isIn(level)
