@@ -11,7 +11,7 @@ import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.node.NodeStatus;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

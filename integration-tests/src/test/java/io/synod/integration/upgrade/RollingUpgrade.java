@@ -10,7 +10,7 @@ import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.integration.harness.ThisJvm;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.format.Feature;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.PreviousRelease;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.HostEntry.Profile;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

@@ -15,7 +15,7 @@ import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.Liveness;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

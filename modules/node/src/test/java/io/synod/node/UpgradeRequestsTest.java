@@ -10,7 +10,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.api.plugin.Settings;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;

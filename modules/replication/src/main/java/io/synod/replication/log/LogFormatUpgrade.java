@@ -10,7 +10,6 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
-import io.synod.replication.limits.LevelSettings;
 import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.OptionalInt;

@@ -6,7 +6,6 @@ import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.replication.limits.LevelSettings;
 import io.synod.retransmission.Durations;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -16,7 +16,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
-import io.synod.replication.limits.LevelSettings;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.net.URI;

@@ -8,7 +8,7 @@ import io.synod.host.HostSettings;
 import io.synod.host.Request;
 import io.synod.host.directory.Copy;
 import io.synod.register.readlease.LeaseSettings;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.SimulationReport;

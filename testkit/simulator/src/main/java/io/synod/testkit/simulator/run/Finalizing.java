@@ -4,7 +4,7 @@ import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.node.NodeCore;
-import io.synod.replication.limits.LevelSettings;
+import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.synod.replication.limits;
+package io.synod.replication.log;
 
 import io.synod.api.format.Feature;
 import io.synod.api.plugin.Setting;
