@@ -35,6 +35,10 @@ import java.util.OptionalLong;
  * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote},
  * {@code restore}, {@code background} and the methods for the origin; docs/user-code.md describes
  * each case.
+ *
+ * <p>Let a decorator extend {@link ForwardingStateMachine}. If it inherits a default method that
+ * the machine inside it overrides, the status of the node warns. Later releases add no hooks here,
+ * apart from at most one accessor for all of them.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */

@@ -1,72 +1,156 @@
 package io.synod.runtime.node;
 
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds a decorator that inherits a default method of {@link StateMachine}, although a machine in
- * one of its fields needs the call. The inner machine cannot be used in its place, because the
- * decorator may change the bytes of commands. Loop thread only.
+ * Compares each decorator with the state machines in its fields. A default method does nothing, so
+ * a decorator that inherits one switches off what the inner machine does there. The inner machine
+ * cannot be used in its place, because the decorator may change the bytes of commands.
  */
 final class HiddenMethods {
-  private final String method;
-  private final Predicate<StateMachine> needsCall;
+  /** Of holders between two machines, such as a lambda that has captured a reference. */
+  private static final int MAX_HOLDERS = 3;
+  private static final List<Method> OPTIONAL = Stream.of(DiskStateMachine.class.getMethods())
+      .filter(Method::isDefault).sorted(Comparator.comparing(Method::getName)).toList();
+
   private final Set<StateMachine> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<Hiding> found = new ArrayList<>();
 
-  private HiddenMethods(String method, Predicate<StateMachine> needsCall) {
-    this.method = method;
-    this.needsCall = needsCall;
+  private record Hiding(StateMachine outer, StateMachine inner, List<String> methods) {
+    boolean hidesDisk() {
+      return inner instanceof DiskStateMachine && !(outer instanceof DiskStateMachine);
+    }
+
+    String text(List<String> named) {
+      return outer.getClass().getName() + " hides " + Stream.concat(
+              named.stream().map(name -> name + "()"),
+              Stream.of("the interface DiskStateMachine").filter(any -> hidesDisk()))
+          .collect(Collectors.joining(", ")) + " of its " + inner.getClass().getName()
+          + ". Let it extend ForwardingStateMachine" + (inner instanceof DiskStateMachine
+              ? ", implement DiskStateMachine, and forward all its methods"
+              : ", or override each method");
+    }
   }
 
-  /** Says which class hides that method, and what to do. */
-  static Optional<String> find(
-      StateMachine outermost, String method, Predicate<StateMachine> needsCall) {
-    return new HiddenMethods(method, needsCall).below(outermost);
+  /** On the loop of the node, or before that runs. */
+  HiddenMethods(StateMachine outermost) {
+    usedBy(outermost);
   }
 
-  private Optional<String> below(StateMachine outer) {
-    if (!seen.add(outer)) {
+  /** The optional methods in which that machine does something. */
+  private Set<Method> usedBy(StateMachine machine) {
+    seen.add(machine);
+    Set<Method> inside = new HashSet<>();
+    for (StateMachine inner : fieldsOf(machine).flatMap(one -> machinesIn(one, 0)).toList()) {
+      if (!seen.contains(inner)) {
+        Set<Method> needed = usedBy(inner);
+        inside.addAll(needed);
+        Hiding hiding = new Hiding(machine, inner, OPTIONAL.stream().filter(needed::contains)
+            .filter(one -> ownerOf(one, machine).equals(Optional.of(one.getDeclaringClass())))
+            .map(Method::getName).toList());
+        if (hiding.hidesDisk() || !hiding.methods().isEmpty()) {
+          found.add(hiding);
+        }
+      }
+    }
+    return OPTIONAL.stream().filter(method -> ownerOf(method, machine)
+        .filter(owner -> owner == ForwardingStateMachine.class ? inside.contains(method)
+            : owner != method.getDeclaringClass()).isPresent()).collect(Collectors.toSet());
+  }
+
+  /** The type whose code runs; empty if the machine lacks that method. */
+  private static Optional<Class<?>> ownerOf(Method method, StateMachine machine) {
+    try {
+      return Optional.of(machine.getClass()
+          .getMethod(method.getName(), method.getParameterTypes()).getDeclaringClass());
+    } catch (NoSuchMethodException | LinkageError e) {
       return Optional.empty();
     }
-    return machinesIn(outer).flatMap(inner -> inherits(outer) && needsCall.test(inner)
-        ? Stream.of(outer.getClass().getName() + " hides " + method + "() of its "
-            + inner.getClass().getName() + ". Let it extend ForwardingStateMachine, or override"
-            + " that method")
-        : below(inner).stream()).findFirst();
   }
 
-  private boolean inherits(StateMachine machine) {
-    return Stream.of(machine.getClass().getMethods())
-        .anyMatch(one -> one.getName().equals(method)
-            && one.getDeclaringClass() == StateMachine.class);
+  private static Stream<StateMachine> machinesIn(Object value, int holders) {
+    if (value instanceof StateMachine machine) {
+      return Stream.of(machine);
+    }
+    return value == null || holders == MAX_HOLDERS ? Stream.empty()
+        : heldBy(value).flatMap(held -> machinesIn(held, holders + 1));
   }
 
-  private static Stream<StateMachine> machinesIn(StateMachine outer) {
+  /** Larger collections are the application's data, and those of other classes run its code. */
+  private static Stream<?> heldBy(Object holder) {
+    if (holder instanceof AtomicReference<?> reference) {
+      return Stream.ofNullable(reference.get());
+    } else if (holder instanceof Optional<?> optional) {
+      return optional.stream();
+    } else if (holder instanceof StateMachine[] array) {
+      return Arrays.stream(array);
+    } else if (holder instanceof List<?> list && list.getClass().getClassLoader() == null) {
+      return list.size() == 1 ? Arrays.stream(list.toArray()) : Stream.empty();
+    }
+    return holder.getClass().isSynthetic() ? fieldsOf(holder) : Stream.empty();
+  }
+
+  private static Stream<Object> fieldsOf(Object object) {
     List<Object> values = new ArrayList<>();
     try {
-      for (Class<?> type = outer.getClass(); type != null; type = type.getSuperclass()) {
+      for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
         for (Field field : type.getDeclaredFields()) {
           if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
-            values.add(field.get(outer));
+            values.add(field.get(object));
           }
         }
       }
     } catch (IllegalAccessException | LinkageError | SecurityException e) {
       return Stream.empty(); // a field may have the type of a library that is not installed
     }
-    return values.stream()
-        .map(value -> value instanceof AtomicReference<?> held ? held.get() : value)
-        .map(value -> value instanceof Optional<?> held ? held.orElse(null) : value)
-        .filter(StateMachine.class::isInstance).map(StateMachine.class::cast);
+    return values.stream();
+  }
+
+  /** Says which class hides what, and what to do. */
+  Optional<String> warning() {
+    return found.stream().findFirst().map(first -> first.text(first.methods()));
+  }
+
+  /** The same for one method, if the inner machine needs that call now. */
+  Optional<String> of(String method, Predicate<StateMachine> needsCall) {
+    return found.stream()
+        .filter(one -> one.methods().contains(method) && needsCall.test(one.inner())).findFirst()
+        .map(one -> one.text(List.of(method)));
+  }
+
+  /** The same if nobody gives a machine its directory. A decorator may have done that itself. */
+  Optional<String> refusal() {
+    return found.stream()
+        .filter(one -> one.hidesDisk() && isClosed((DiskStateMachine) one.inner())).findFirst()
+        .map(one -> one.text(List.of()));
+  }
+
+  /** No other method may be called at any time, and changes nothing. */
+  private static boolean isClosed(DiskStateMachine machine) {
+    try {
+      machine.reclaimSpace(0, false);
+      return false;
+    } catch (IOException | RuntimeException e) {
+      return true;
+    }
   }
 }

@@ -90,6 +90,10 @@ final class LogNode implements NodeKind<Node> {
   static LogNode open(NodeConfig config, Composer composer, StateMachine machine,
       Measurements measurements, NodeThreads threads, CertificateWatch certificate, Commons commons)
       throws StorageException {
+    Optional<String> refusal = new HiddenMethods(machine).refusal();
+    if (refusal.isPresent()) {
+      throw new StorageException("the state machine would get no directory: " + refusal.get());
+    }
     ProcessEnvironment environment = new ProcessEnvironment(config, machine, threads.loop(),
         threads.timers(), threads.clock(), threads.callbacks().watchdog(), measurements, commons);
     AssembledNode assembled = null;
@@ -157,6 +161,8 @@ final class LogNode implements NodeKind<Node> {
   private void addWarnings(Concerns concerns) {
     SwapWarnings.of(config.settings())
         .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
+    new HiddenMethods(environment.machine()).warning()
+        .ifPresent(text -> concerns.warning(() -> Optional.of(text), "", 0));
     concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
@@ -278,15 +284,9 @@ final class LogNode implements NodeKind<Node> {
         shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), config));
-    threads.loop().post(() -> startBackground(environment.machine(), node));
+    threads.loop().post(
+        () -> environment.machine().background(node).ifPresent(notifier::addReplaceable));
     return node;
-  }
-
-  private void startBackground(StateMachine machine, Node node) {
-    machine.background(node).ifPresentOrElse(notifier::addReplaceable,
-        () -> HiddenMethods.find(machine, "background", inner -> inner.background(node).isPresent())
-            .ifPresent(why -> LOG.warn("[{}] does no work in the background, such as ending the"
-                + " transactions of dead clients, because {}", config.node(), why)));
   }
 
   @Override

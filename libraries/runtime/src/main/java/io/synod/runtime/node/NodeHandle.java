@@ -259,8 +259,8 @@ final class NodeHandle implements Node {
       try {
         Optional<byte[]> command =
             Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null");
-        Optional<String> hidden = command.isPresent() ? Optional.empty() : HiddenMethods.find(
-            own, "holdForBackup", inner -> inner.holdForBackup(backup, time).isPresent());
+        Optional<String> hidden = command.isPresent() ? Optional.empty() : new HiddenMethods(own)
+            .of("holdForBackup", inner -> inner.holdForBackup(backup, time).isPresent());
         hidden.ifPresentOrElse(why -> query.refuse(new IllegalStateException(
             "the backup could contain only a part of a transaction, because " + why)),
             () -> query.answer(command));
