@@ -30,7 +30,7 @@ import java.util.Optional;
  * @param localProblem whether the problem is one of this node, so that the others may go on: it has
  *     no vote or no space, is behind, or those that it does not reach can be a quorum
  * @param warning why the next failure would do more harm than usual, although the service makes
- *     progress now: new writes are on one disk only, or an auxiliary cannot help
+ *     progress now: new writes are on one disk only, an auxiliary cannot help, or snapshots fail
  * @param logFormat the format of the log, which is the {@linkplain UpgradeStatus level} of the
  *     cluster; an auxiliary has no log, and does not know it
  * @param clusterId equal at all nodes of a cluster; {@link ClusterId#NONE} until the node knows it

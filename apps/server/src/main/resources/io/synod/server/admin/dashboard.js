@@ -79,7 +79,7 @@
         : 'All ' + members.length + ' members work';
     byId('health').textContent = text.replace(/^the /, 'The ');
     byId('health').className = kind;
-    byId('advice').textContent = [problem, state.status.warning, state.status.snapshotProblem,
+    byId('advice').textContent = [problem, state.status.warning,
       state.members.change && 'Change of members: ' + state.members.change,
       ...problem ? [] : sick.map(verdict => verdict.todo)].filter(Boolean).join(' ');
     document.title = (kind === 'good' ? '' : '● ') + text;

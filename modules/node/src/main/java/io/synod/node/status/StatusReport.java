@@ -19,6 +19,7 @@ import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Collects from the layers what a node reports about itself. */
 public final class StatusReport {
@@ -96,7 +97,8 @@ public final class StatusReport {
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
         machine.waiting(), problem.map(Problem::text), problem.filter(Problem::isLocal).isPresent(),
-        diagnosis.warning(),
+        Stream.of(diagnosis.warning(), policy.problem()).flatMap(Optional::stream)
+            .reduce((one, next) -> one + ". " + next),
         machine.format(), cluster());
   }
 
