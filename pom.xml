@@ -158,6 +158,8 @@
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <mockito.version>5.25.0</mockito.version>
     <assertj.version>3.27.7</assertj.version>
+    <protobuf.version>4.32.1</protobuf.version>
+    <kotlin.version>2.1.0</kotlin.version>
     <awaitility.version>4.4.0</awaitility.version>
     <!-- Layer order and purity rules as tests. -->
     <archunit.version>1.5.1</archunit.version>

@@ -46,6 +46,9 @@ public enum Feature {
   MEMBER_INSPECTION(4, Place.MESSAGES, "the question whether a member can run a configuration"),
   VERSION_NOTES(4, Place.MESSAGES, "replicas that announce their application's version unasked"),
 
+  ISOLATED_TRIALS(5, Place.TYPED_DATA, "checks of a transaction's parts that cannot change them"),
+  ORDINARY_VALUES(5, Place.TYPED_DATA,
+      "null, comparators, and collections or dates in the fields of generic records"),
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
   FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent");
 

@@ -17,6 +17,8 @@ final class CanonicalEncoder extends Encoder {
   /** Rises when the bytes for a value change. */
   static final int FORM = 1;
 
+  private boolean hidesOrder;
+
   CanonicalEncoder(Kryo kryo) {
     super(kryo);
   }
@@ -33,22 +35,26 @@ final class CanonicalEncoder extends Encoder {
 
   @Override
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    if (elements instanceof Set<?>) {
-      sorted(elements, one -> element.write(this, one));
-    } else {
-      super.collection(elements, declared, element);
-    }
+    elements(elements, element);
   }
 
   @Override
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    sorted(map.entrySet(), entry -> {
-      key.write(this, entry.getKey());
-      value.write(this, entry.getValue());
-    });
+    entries(map, key, value);
   }
 
-  private <T> void sorted(Collection<T> entries, Consumer<T> writer) {
+  /** Whether the value has a set or map whose order these bytes do not show. */
+  boolean hidesOrder() {
+    return hidesOrder;
+  }
+
+  @Override
+  <T> void each(Collection<T> entries, Consumer<T> writer) {
+    if (!(entries instanceof Set<?>)) {
+      super.each(entries, writer);
+      return;
+    }
+    hidesOrder |= entries.size() > 1;
     writeVarInt(entries.size(), true);
     int start = position();
     List<byte[]> each = new ArrayList<>(entries.size());

@@ -13,6 +13,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class Codec {
   /** Kryo adds this to the numbers that it writes. */
   private static final int ABOVE_KRYO = 2;
   private static final int REPLICATED_STATE = 51;
+  private static final int UNDECLARED = 52;
   private static final int FIRST_OF_TRANSACTIONS = 80;
   private static final int FIRST_OF_APPLICATION = 100;
 
@@ -57,7 +59,7 @@ final class Codec {
     @Override
     @SuppressWarnings("rawtypes") // as declared by Kryo
     protected String unregisteredClassMessage(Class type) {
-      return type.getName() + " has no number: add it to Types";
+      return ValueCodecs.withoutNumber(type);
     }
   };
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
@@ -84,7 +86,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    values = new ValueCodecs(types.numbers(), types.state(), types.blocks());
+    values = new ValueCodecs(types);
     kryo.setReferences(false);
     for (int number = 0; number < FIRST_SCALAR; number++) {
       kryo.getClassResolver().unregister(number);
@@ -97,6 +99,7 @@ final class Codec {
         ANNOUNCEMENT);
     kryo.register(ReplicatedState.class, new RecordSerializer(ReplicatedState.class, values),
         REPLICATED_STATE);
+    kryo.register(Undeclared.class, new ValueSerializer(Undeclared.codec(values)), UNDECLARED);
     results.put(Announcement.class, values.of(Integer.class));
     types.numbers().forEach((number, type) -> register(types, type, FIRST_OF_APPLICATION + number));
     if (types.numbers().containsValue(Transactions.class)) {
@@ -107,8 +110,9 @@ final class Codec {
   }
 
   private void register(Types<?> types, Class<?> type, int number) {
-    Serializer<?> serializer =
-        type.isEnum() ? new EnumSerializer(type) : new RecordSerializer(type, values);
+    Serializer<?> serializer = type.isRecord() ? new RecordSerializer(type, values)
+        : type.isEnum() ? new EnumSerializer(type)
+        : new ValueSerializer(types.ownValues().get(type).codec());
     kryo.register(type, serializer, number);
     resultOf(type, types.state()).ifPresent(result -> addResult(type, result));
   }
@@ -118,7 +122,11 @@ final class Codec {
   }
 
   List<RecordField> fieldsOf(Class<?> record) {
-    return ((RecordSerializer) kryo.getSerializer(record)).fields();
+    return serializerOf(record).fields();
+  }
+
+  RecordSerializer serializerOf(Class<?> record) {
+    return (RecordSerializer) kryo.getSerializer(record);
   }
 
   /** For encoders and decoders of a whole state. */
@@ -172,18 +180,27 @@ final class Codec {
   }
 
   byte[] encode(Object value) {
-    return encode(value, Integer.MAX_VALUE);
+    return encode(value, Integer.MAX_VALUE, Repertoire.REQUEST);
   }
 
   /** Without the fields of later versions than the active one. */
-  byte[] encode(Object value, int active) {
+  byte[] encode(Object value, int active, Repertoire allowed) {
     kryo.setMaxDepth(maxDepth(value.getClass()));
-    Encoder out = encoder.restart(active);
+    return encode(value, encoder.restart(active, allowed));
+  }
+
+  static byte[] encode(Object value, Encoder out) {
     out.writeShort(0);
     out.object(value);
     out.getBuffer()[0] = (byte) (out.version() >> 8);
     out.getBuffer()[1] = (byte) out.version();
     return out.take();
+  }
+
+  /** Whether only a cluster with {@link Feature#ORDINARY_VALUES} can read that request. */
+  boolean needsOrdinaryValues(Object request) {
+    encode(request);
+    return encoder.used() != Repertoire.BASIC;
   }
 
   /** The version of the application that these bytes need. */
@@ -237,14 +254,23 @@ final class Codec {
 
   /** The same for a command in a log of that format. */
   <T> T decode(Class<T> family, byte[] bytes, int active, int logFormat) {
-    int version = version(bytes);
+    return decode(
+        family, active, new Decoder(kryo, bytes, logFormat, Repertoire.REQUEST.in(logFormat)));
+  }
+
+  /** The same for what no client has sent. */
+  <T> T decode(Class<T> family, byte[] bytes, int active, Repertoire allowed) {
+    return decode(family, active, new Decoder(kryo, bytes, Feature.HIGHEST_LEVEL, allowed));
+  }
+
+  private <T> T decode(Class<T> family, int active, Decoder decoder) {
+    int version = version(decoder.getBuffer());
     if (version > active) {
       throw new IllegalArgumentException("it needs version " + version
           + " of the application, but version " + active + " is active");
     }
     kryo.setMaxDepth(maxDepth(family));
     try {
-      Decoder decoder = new Decoder(kryo, bytes, logFormat);
       decoder.setPosition(VERSION_BYTES);
       Object value = decoder.object();
       if (decoder.isAtEnd() && decoder.version() <= version) {
@@ -270,9 +296,9 @@ final class Codec {
    * The result of a command or query, without the fields of later versions than the active one.
    * Does not throw, because the command has taken effect.
    */
-  byte[] encodeResult(Object request, Object result, int active) {
+  byte[] encodeResult(Object request, Object result, int active, Repertoire allowed) {
     kryo.setMaxDepth(MAX_DEPTH);
-    Encoder out = encoder.restart(active);
+    Encoder out = encoder.restart(active, allowed);
     if (result == null) {
       out.writeByte(NULL);
       return out.take();
@@ -311,7 +337,7 @@ final class Codec {
   }
 
   private byte[] withoutResult(byte kind, String reason) {
-    Encoder out = encoder.restart(1);
+    Encoder out = encoder.restart(1, Repertoire.BASIC);
     out.writeByte(kind);
     out.block(reason.getBytes(StandardCharsets.UTF_8));
     return out.take();
@@ -341,7 +367,7 @@ final class Codec {
           throw new ResultNotEncodedException(
               new String(in.block(), StandardCharsets.UTF_8));
       }
-    } catch (KryoException | IllegalArgumentException e) {
+    } catch (KryoException | IllegalArgumentException | DateTimeException e) {
       throw new ResultNotEncodedException("a newer release of the application wrote it, or " + e);
     }
   }

@@ -3,6 +3,7 @@ package io.synod.typed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -89,6 +90,17 @@ enum Container {
 
   Object create() {
     return factory.get();
+  }
+
+  /** One that is sorted by that comparator, and fits wherever this kind could have had one. */
+  Object create(Comparator<?> order) {
+    return switch (this) {
+      case PRIORITY_QUEUE -> new PriorityQueue<>(order);
+      case CONCURRENT_SORTED_SET -> new ConcurrentSkipListSet<>(order);
+      case CONCURRENT_SORTED_MAP -> new ConcurrentSkipListMap<>(order);
+      case MAP, SORTED_MAP -> new TreeMap<>(order);
+      default -> new TreeSet<>(order);
+    };
   }
 
   /** The container that behaves like this modifiable collection or map; empty if none does. */

@@ -13,17 +13,19 @@ import java.util.function.Supplier;
 class Decoder extends Input {
   private final Kryo kryo;
   private final int logFormat;
+  private final Repertoire allowed;
   private int version = 1;
 
   Decoder(Kryo kryo, byte[] bytes) {
-    this(kryo, bytes, Feature.HIGHEST_LEVEL);
+    this(kryo, bytes, Feature.HIGHEST_LEVEL, Repertoire.FULL);
   }
 
   /** A command among the bytes is from a log of that format. */
-  Decoder(Kryo kryo, byte[] bytes, int logFormat) {
+  Decoder(Kryo kryo, byte[] bytes, int logFormat, Repertoire allowed) {
     super(bytes);
     this.kryo = kryo;
     this.logFormat = logFormat;
+    this.allowed = allowed;
   }
 
   /** Reads an object of a registered type. */
@@ -55,10 +57,11 @@ class Decoder extends Input {
 
   @SuppressWarnings("unchecked") // it is new and empty
   Object collection(Container kind, ValueCodec element) {
-    Collection<Object> elements = (Collection<Object>) kind.create();
+    Collection<Object> elements = (Collection<Object>) create(kind);
+    ValueCodec codec = takes(Encoder.WITH_NULLS) ? element.orNull() : element;
     int count = size();
     for (int left = count; left > 0; left--) {
-      Object next = element.read(this);
+      Object next = codec.read(this);
       try {
         elements.add(next);
       } catch (RuntimeException e) {
@@ -71,11 +74,14 @@ class Decoder extends Input {
 
   @SuppressWarnings("unchecked") // as above
   Object map(Container kind, ValueCodec key, ValueCodec value) {
-    Map<Object, Object> map = (Map<Object, Object>) kind.create();
+    Map<Object, Object> map = (Map<Object, Object>) create(kind);
+    boolean nulls = takes(Encoder.WITH_NULLS);
+    ValueCodec keys = nulls ? key.orNull() : key;
+    ValueCodec values = nulls ? value.orNull() : value;
     int count = size();
     for (int left = count; left > 0; left--) {
-      Object next = key.read(this);
-      Object mapped = value.read(this);
+      Object next = keys.read(this);
+      Object mapped = values.read(this);
       try {
         map.put(next, mapped);
       } catch (RuntimeException e) {
@@ -86,8 +92,29 @@ class Decoder extends Input {
     return map;
   }
 
+  private Object create(Container kind) {
+    return takes(Encoder.WITH_COMPARATOR) ? kind.create(Comparators.read(this)) : kind.create();
+  }
+
+  /** Reads that mark, if it comes next in the place of a number of fields or elements. */
+  final boolean takes(int mark) {
+    int before = position;
+    if (allowed == Repertoire.FULL && readVarInt(true) == mark) {
+      return true;
+    }
+    position = before;
+    return false;
+  }
+
+  final void needs(Repertoire needed) {
+    if (!allowed.includes(needed)) {
+      throw new KryoException("a later kind of value in log format " + logFormat);
+    }
+  }
+
   private static KryoException notComparable(Object key, RuntimeException thrown) {
-    return new RefusedByApplicationException("the comparison", key.getClass(), thrown);
+    return new RefusedByApplicationException(
+        "the comparison", key == null ? Void.class : key.getClass(), thrown);
   }
 
   /** A collection or map has this size after so many elements were added. */

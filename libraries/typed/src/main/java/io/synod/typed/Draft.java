@@ -1,8 +1,8 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A state in format 2, as {@link DraftEncoder} has taken it on the loop. It shares nothing with the
+ * A state, as {@link DraftEncoder} has taken it on the loop. It shares nothing with the
  * state that can change, so any thread may finish it.
  *
  * @param version the active version of the application

@@ -17,8 +17,8 @@ final class DraftEncoder extends SnapshotEncoder {
   private final Kryo kryo;
   private final List<Draft.Gap> gaps = new ArrayList<>();
 
-  DraftEncoder(Kryo kryo, int active) {
-    super(kryo, active);
+  DraftEncoder(Kryo kryo, int active, Repertoire allowed) {
+    super(kryo, active, allowed);
     this.kryo = kryo;
   }
 
@@ -52,7 +52,8 @@ final class DraftEncoder extends SnapshotEncoder {
 
   private boolean postpones(Collection<?> elements, ValueCodec element) {
     Predicate<Object> isFixed = Immutables.of(element);
-    Postponed content = new Postponed(List.of(element), elements.size(), where(), kryo.getDepth());
+    Postponed content =
+        new Postponed(List.of(element), elements.size(), where(), kryo.getDepth(), allowed());
     for (Object one : elements) {
       if (!isFixed.test(one)) {
         return false;
@@ -66,7 +67,8 @@ final class DraftEncoder extends SnapshotEncoder {
   private boolean postpones(Map<?, ?> map, ValueCodec key, ValueCodec value) {
     Predicate<Object> isFixedKey = Immutables.of(key);
     Predicate<Object> isFixedValue = Immutables.of(value);
-    Postponed content = new Postponed(List.of(key, value), map.size(), where(), kryo.getDepth());
+    Postponed content =
+        new Postponed(List.of(key, value), map.size(), where(), kryo.getDepth(), allowed());
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       if (!isFixedKey.test(entry.getKey()) || !isFixedValue.test(entry.getValue())) {
         return false;

@@ -2,32 +2,51 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.api.format.Feature;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The bytes of one object, and the highest version of the application that it needs. This class
  * writes only the content, in version 1 of the encoding.
  */
 class Encoder extends Output {
+  /** In the place of a number of fields or elements: each of them may be null. */
+  static final int WITH_NULLS = -1;
+  /** In the same place, and before that: a comparator follows. */
+  static final int WITH_COMPARATOR = -2;
+
   private static final int FIRST_BYTES = 256;
   private static final int KEPT_BYTES = 16 << 10;
 
   private final Kryo kryo;
   private int fieldsUpTo = Integer.MAX_VALUE;
   private int version = 1;
+  private Repertoire allowed;
+  private Repertoire used = Repertoire.BASIC;
 
   Encoder(Kryo kryo) {
+    this(kryo, Repertoire.FULL);
+  }
+
+  Encoder(Kryo kryo, Repertoire allowed) {
     super(FIRST_BYTES, -1);
     this.kryo = kryo;
+    this.allowed = allowed;
   }
 
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
-  final Encoder restart(int active) {
+  final Encoder restart(int active, Repertoire repertoire) {
     reset();
+    allowed = repertoire;
+    used = Repertoire.BASIC;
     fieldsUpTo = active;
     version = 1;
     return this;
@@ -45,6 +64,33 @@ class Encoder extends Output {
   /** Writes an object of a registered type with its number. */
   final void object(Object value) {
     kryo.writeClassAndObject(this, value);
+  }
+
+  /** The same for an object that may be {@link Undeclared}. */
+  final void anyObject(Object value) {
+    Optional<Undeclared> undeclared =
+        kryo.getClassResolver().getRegistration(value.getClass()) == null
+            ? Undeclared.of(value) : Optional.empty();
+    undeclared.ifPresent(any -> needs(Repertoire.REQUEST,
+        () -> value.getClass().getName() + " has no number: declare the type of its field"));
+    object(undeclared.isPresent() ? undeclared.get() : value);
+  }
+
+  /** Throws an {@link IllegalArgumentException} with that text unless such values are allowed. */
+  final void needs(Repertoire needed, Supplier<String> otherwise) {
+    if (!allowed.includes(needed)) {
+      throw new IllegalArgumentException(otherwise.get() + (allowed == Repertoire.BASIC
+          ? ". " + Feature.ORDINARY_VALUES.refusal("As it is, it") : ""));
+    }
+    used = used.includes(needed) ? used : needed;
+  }
+
+  final Repertoire allowed() {
+    return allowed;
+  }
+
+  final Repertoire used() {
+    return used;
   }
 
   final void block(byte[] bytes) {
@@ -108,26 +154,51 @@ class Encoder extends Output {
   }
 
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    requireNaturalOrder(elements instanceof SortedSet<?> set ? set.comparator() : null);
+    order(comparatorOf(elements));
     elements(elements, element);
   }
 
+  /** Null for the natural order, and if the collection will not be sorted when it is read. */
+  Comparator<?> comparatorOf(Collection<?> elements) {
+    return elements instanceof SortedSet<?> set ? set.comparator() : null;
+  }
+
   void elements(Collection<?> elements, ValueCodec element) {
-    writeVarInt(elements.size(), true);
-    elements.forEach(one -> element.write(this, one));
+    ValueCodec codec = marksNulls(elements) ? element.orNull() : element;
+    each(elements, one -> codec.write(this, one));
   }
 
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    requireNaturalOrder(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
+    order(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
     entries(map, key, value);
   }
 
   void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    writeVarInt(map.size(), true);
-    map.forEach((k, v) -> {
-      key.write(this, k);
-      value.write(this, v);
+    boolean nulls = marksNulls(map.keySet()) || marksNulls(map.values());
+    ValueCodec keys = nulls ? key.orNull() : key;
+    ValueCodec values = nulls ? value.orNull() : value;
+    each(map.entrySet(), entry -> {
+      keys.write(this, entry.getKey());
+      values.write(this, entry.getValue());
     });
+  }
+
+  /** Writes the number of the elements or entries, and then each. */
+  <T> void each(Collection<T> all, Consumer<T> writer) {
+    writeVarInt(all.size(), true);
+    all.forEach(writer);
+  }
+
+  /** Not by {@code contains}, which throws in a collection that takes no null. */
+  private boolean marksNulls(Collection<?> values) {
+    for (Object value : values) {
+      if (value == null) {
+        needs(Repertoire.FULL, () -> refusal("contains null").getMessage());
+        writeVarInt(WITH_NULLS, true);
+        return true;
+      }
+    }
+    return false;
   }
 
   Map<?, ?> entriesOf(Table<?, ?> table) {
@@ -137,11 +208,17 @@ class Encoder extends Output {
     return table.inHeap();
   }
 
-  final void requireNaturalOrder(Object comparator) {
-    if (comparator != null) {
-      throw refusal("has a comparator, which a snapshot cannot contain: use the natural order of"
-          + " its elements");
+  private void order(Comparator<?> comparator) {
+    if (comparator == null) {
+      return;
+    } else if (!Comparators.canWrite(comparator) && allowed != Repertoire.REQUEST) {
+      throw refusal("has a comparator that cannot be stored, such as a lambda: let an enum or a"
+          + " record implement Comparator, and add it to Types");
     }
+    needs(Repertoire.FULL,
+        () -> refusal("has a comparator: use the natural order of its elements").getMessage());
+    writeVarInt(WITH_COMPARATOR, true);
+    Comparators.write(this, comparator);
   }
 
   /** Says what is wrong with the collection that is being written. */

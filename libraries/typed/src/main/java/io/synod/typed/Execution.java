@@ -39,7 +39,17 @@ public final class Execution {
   }
 
   public byte[] encodeResult(Command<?, ?> command, Object result) {
-    return types.use(codec -> codec.encodeResult(command, result, next.version()));
+    return types.use(codec -> codec.encodeResult(command, result, next.version(), allowed()));
+  }
+
+  private Repertoire allowed() {
+    return Repertoire.FULL.in(log.logFormat());
+  }
+
+  /** A command for {@link #tryOut}, which may put its collections into the state. */
+  public Command<?, ?> copyOf(Command<?, ?> command) {
+    return types.use(codec -> codec.decode(Command.class,
+        codec.encode(command, next.version(), allowed()), next.version(), allowed()));
   }
 
   /** Lets a command that {@linkplain Housekeeping#prepares prepares} write, until it ends. */
@@ -56,7 +66,7 @@ public final class Execution {
       List<RecordField> fields = codec.fieldsOf(types.state());
       Object[] values = fields.stream().map(field -> field.held(next.state())).toArray();
       int[] copied = IntStream.range(0, values.length).filter(i -> !isShared(values[i])).toArray();
-      Encoder out = new SnapshotEncoder(codec.forState(), next.version());
+      Encoder out = new SnapshotEncoder(codec.forState(), next.version(), allowed());
       for (int i : copied) {
         out.field(fields.get(i), values[i]);
       }
@@ -64,7 +74,7 @@ public final class Execution {
       for (int i : copied) {
         values[i] = fields.get(i).codec().read(in);
       }
-      return ((RecordSerializer) codec.forState().getSerializer(types.state())).create(values);
+      return codec.serializerOf(types.state()).create(values);
     });
   }
 

@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,7 +24,7 @@ final class Immutables {
   /** {@code codec} is that of the declared type, which may spare a look at the value. */
   static Predicate<Object> of(ValueCodec codec) {
     boolean varies = codec.isComposed() || codec.name().equals(byte[].class.getSimpleName());
-    return varies ? Immutables::isImmutable : value -> true;
+    return varies ? Immutables::isImmutable : Objects::nonNull;
   }
 
   private static boolean isImmutable(Object value) {

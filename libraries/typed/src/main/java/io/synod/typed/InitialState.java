@@ -1,19 +1,18 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import io.synod.api.model.Release;
 import io.synod.api.storage.ContentHash;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.TreeMap;
 
 /**
  * The state before the first command, in the form that replicas compare. It has only the fields of
  * version 1 of the application, because later ones begin empty. A map and a table with the same
- * entries are equal.
+ * entries are equal. So are sets and maps in different orders, but commands can see an order, so
+ * each replica takes that of the cluster.
  *
  * <p>The bytes are the format, the layout, and for each field its hash and its entries. Logs
  * contain these hashes, so a change of {@link CanonicalEncoder} needs a new format here.
@@ -28,34 +27,48 @@ final class InitialState {
   private final Layout layout;
   private final List<Field> fields = new ArrayList<>();
 
-  /** {@code entries} is {@link #NONE} unless the field is a small map or table. */
+  /** {@code entries} is {@link #NONE} unless the field is small, and a map or has an order. */
   private record Field(RecordField declared, byte[] hash, byte[] entries, boolean isEmptyTable) {}
 
   /** The tables of {@code state} must not have their places yet. */
   InitialState(Types<?> types, Layout layout, Object state) {
     this.types = types;
     this.layout = layout;
+    types.use(codec -> codec.fieldsOf(types.state())).stream().filter(field -> field.since() == 1)
+        .forEach(field -> fields.add(describe(field, field.held(state))));
+    // Maps and tables first: a table that begins empty cannot do without its entries.
     int room = MAX_ENTRY_BYTES;
-    for (RecordComponent component : types.state().getRecordComponents()) {
-      RecordField field = RecordField.of(component, types.use(Codec::values));
-      if (field.since() == 1) {
-        Object value = field.held(state);
-        byte[] canonical = encode(field, value, CanonicalEncoder::new);
-        boolean isTable = value instanceof Table<?, ?>;
-        byte[] entries = (isTable || value instanceof Map<?, ?>) && canonical.length <= room
-            ? encode(field, value, Encoder::new) : NONE;
-        room -= entries.length;
-        fields.add(new Field(field, ContentHash.newDigest().digest(canonical), entries,
-            isTable && field.codec().isEmpty(value)));
+    for (boolean maps : List.of(true, false)) {
+      for (int i = 0; i < fields.size(); i++) {
+        Field field = fields.get(i);
+        if (isMap(field.declared.held(state)) != maps) {
+          continue;
+        } else if (field.entries.length <= room) {
+          room -= field.entries.length;
+        } else {
+          fields.set(i, new Field(field.declared, field.hash, NONE, field.isEmptyTable));
+        }
       }
     }
   }
 
-  private byte[] encode(RecordField field, Object value, Function<Kryo, Encoder> form) {
+  private static boolean isMap(Object value) {
+    return value instanceof Table<?, ?> || value instanceof Map<?, ?>;
+  }
+
+  private Field describe(RecordField field, Object value) {
+    if (value == null) {
+      throw new IllegalArgumentException(field.name() + " is null: make it an Optional");
+    }
     return types.use(codec -> {
-      Encoder out = form.apply(codec.forState());
-      field.codec().write(out, value);
-      return out.toBytes();
+      CanonicalEncoder canonical = new CanonicalEncoder(codec.forState());
+      field.codec().write(canonical, value);
+      Encoder entries = new Encoder(codec.forState());
+      if (isMap(value) || canonical.hidesOrder()) {
+        field.codec().write(entries, value);
+      }
+      return new Field(field, ContentHash.newDigest().digest(canonical.toBytes()),
+          entries.toBytes(), value instanceof Table<?, ?> && field.codec().isEmpty(value));
     });
   }
 
@@ -75,30 +88,40 @@ final class InitialState {
   /**
    * Throws unless this state equals that of the cluster. A table that begins empty here takes the
    * entries of the cluster, as it would from a snapshot, if no command has run yet.
+   *
+   * @return the fields that have another order in the cluster, by their positions
    */
-  void accept(byte[] ofCluster, Tables tables) {
+  Map<Integer, Object> accept(byte[] ofCluster, Tables tables) {
     Decoder in = types.use(codec -> new Decoder(codec.forState(), ofCluster)); // for blocks only
     byte format = in.readByte();
     if (format != FORMAT) {
       throw new IllegalStateException(
           Release.current().cannotRead("the initial state in the log", format, FORMAT));
     } else if (!layout.conflicts(Layout.parse(in.text()), 1).isEmpty()) {
-      return; // the Agreement stops one of the two releases, and names the real cause
+      return Map.of(); // the Agreement stops one of the two releases, and names the real cause
     }
+    Map<Integer, Object> reordered = new TreeMap<>();
     for (int number = 0; number < fields.size(); number++) {
       Field own = fields.get(number);
       byte[] hash = in.block();
       byte[] entries = in.block();
       if (Arrays.equals(hash, own.hash)) {
+        if (entries.length > 0 && !Arrays.equals(entries, own.entries)
+            && own.declared.accessor().getReturnType() != Table.class) {
+          reordered.put(number, read(own, entries));
+        }
         continue;
       } else if (!own.isEmptyTable || entries.length == 0 || tables.wereUsed()) {
         throw new IllegalStateException(own.declared.name() + (own.isEmptyTable
             ? " begins empty here, but with entries in the cluster: pass them to Table.of"
             : " begins with another value here"));
       }
-      Object table =
-          types.use(codec -> own.declared.codec().read(new Decoder(codec.forState(), entries)));
-      tables.fill(number, ((Table<?, ?>) table).inHeap());
+      tables.fill(number, ((Table<?, ?>) read(own, entries)).inHeap());
     }
+    return reordered;
+  }
+
+  private Object read(Field field, byte[] entries) {
+    return types.use(codec -> field.declared.codec().read(new Decoder(codec.forState(), entries)));
   }
 }

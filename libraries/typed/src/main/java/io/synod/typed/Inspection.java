@@ -55,7 +55,8 @@ public record Inspection<S>(TypedStateMachine<S> machine) {
     Context context = machine.now().context(timeMillis);
     Object value = own instanceof Part<?, ?> ? ((Part<S, ?>) own).prepare(state(), context)
         : ((Query<S, ?>) own).answer(state(), context);
-    byte[] bytes = types().use(codec -> codec.encodeResult(own, value, latestVersion()));
+    byte[] bytes = types().use(
+        codec -> codec.encodeResult(own, value, latestVersion(), Repertoire.FULL));
     return (R) asker.use(codec -> codec.decodeResult(question, bytes));
   }
 

@@ -10,6 +10,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -48,6 +52,16 @@ record KeyCodec(
           pair(Instant.class, Instant::getEpochSecond, Instant::getNano, Instant::ofEpochSecond);
       case "java.time.Duration" ->
           pair(Duration.class, Duration::getSeconds, Duration::getNano, Duration::ofSeconds);
+      case "java.time.LocalDate" ->
+          number(LocalDate.class, Long.BYTES, LocalDate::toEpochDay, LocalDate::ofEpochDay);
+      case "java.time.LocalTime" ->
+          number(LocalTime.class, Long.BYTES, LocalTime::toNanoOfDay, LocalTime::ofNanoOfDay);
+      case "java.time.LocalDateTime" -> pair(LocalDateTime.class,
+          time -> time.toLocalDate().toEpochDay(), time -> time.toLocalTime().toNanoOfDay(),
+          (day, nanos) -> LocalDate.ofEpochDay(day).atTime(LocalTime.ofNanoOfDay(nanos)));
+      case "java.time.YearMonth" -> pair(YearMonth.class, YearMonth::getYear,
+          YearMonth::getMonthValue,
+          (year, month) -> YearMonth.of(year.intValue(), month.intValue()));
       case "java.lang.String" ->
           new KeyCodec((out, key) -> writeText(out, (String) key), KeyCodec::readText);
       case "byte[]" -> new KeyCodec(

@@ -47,8 +47,9 @@ final class OutlineTrial extends TrialDecoder {
 
   @Override
   Object container(Supplier<Object> content) {
-    boolean isPostponed = postponed.contains(position());
     Object read = content.get();
+    // A comparator may precede the size, which is the last byte of an empty one.
+    boolean isPostponed = postponed.remove(position() - 1);
     return !isPostponed ? read : Proxy.newProxyInstance(OutlineTrial.class.getClassLoader(),
         INTERFACES.stream().filter(type -> type.isInstance(read)).toArray(Class<?>[]::new),
         (proxy, method, arguments) -> {

@@ -95,7 +95,7 @@ final class OwnRelease {
    * there are none, unless the log is so old that the command may have been applied in this way.
    */
   byte[] event(Object event, int active, int logFormat) {
-    byte[] bytes = types.use(codec -> codec.encode(event, active));
+    byte[] bytes = types.use(codec -> codec.encode(event, active, Repertoire.FULL.in(logFormat)));
     if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(logFormat)) {
       throw new OlderReleaseException("the event " + event.getClass().getSimpleName() + " "
           + Codec.tooNew(Codec.version(bytes), active)

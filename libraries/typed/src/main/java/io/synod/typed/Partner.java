@@ -88,7 +88,7 @@ final class Partner {
     return group.submit(encoded).thenApply(outcome -> {
       Object result = Requests.result(theirs, command, outcome);
       return new Outcome.Applied(((Outcome.Applied) outcome).instance(),
-          OWN.use(codec -> codec.encodeResult(command, result, 1)));
+          OWN.use(codec -> codec.encodeResult(command, result, 1, Repertoire.FULL)));
     });
   }
 }

@@ -1,8 +1,8 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.io.Output;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,17 +15,19 @@ final class Postponed {
   private final List<ValueCodec> codecs;
   private final String where;
   private final int depth;
+  private final Repertoire allowed;
   private final int length;
   private final List<Object[]> chunks = new ArrayList<>();
   private Object[] last = {};
   private int filled;
 
   /** For so many elements or entries in that field, inside of {@code depth} records. */
-  Postponed(List<ValueCodec> codecs, int size, String where, int depth) {
+  Postponed(List<ValueCodec> codecs, int size, String where, int depth, Repertoire allowed) {
     this.codecs = codecs;
     this.length = size * codecs.size();
     this.where = where;
     this.depth = depth;
+    this.allowed = allowed;
   }
 
   void add(Object value) {
@@ -39,7 +41,7 @@ final class Postponed {
 
   /** Returns the number of objects that it has written. */
   int writeTo(Codec codec, int active, Output out) {
-    SnapshotEncoder piece = new SnapshotEncoder(codec.forState(depth), active, where);
+    SnapshotEncoder piece = new SnapshotEncoder(codec.forState(depth), active, allowed, where);
     out.writeVarInt(length / codecs.size(), true);
     for (int next = 0; next < length; ) {
       next = encode(piece, next);
@@ -55,7 +57,7 @@ final class Postponed {
       return;
     }
     Kryo kryo = codec.forState(depth);
-    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, where);
+    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed, where);
     for (int next = 0; next < length; ) {
       next = encode(piece, next);
       Decoder in = new TrialDecoder(kryo, piece.toBytes());

@@ -35,14 +35,15 @@ record RecordField(String name, Method accessor, Field storage, ValueCodec codec
         name, component.getAccessor(), storage.trySetAccessible() ? storage : null, codec, since);
   }
 
+  /** The same in a record that has a null. */
+  RecordField orNull() {
+    return new RecordField(name, accessor, storage, codec.orNull(), since);
+  }
+
   /** What the accessor returns. */
   Object answer(Object record) {
     try {
-      Object value = accessor.invoke(record);
-      if (value == null) {
-        throw new IllegalArgumentException(name + " is null: make it an Optional");
-      }
-      return value;
+      return accessor.invoke(record);
     } catch (IllegalAccessException | InvocationTargetException e) {
       throw new IllegalArgumentException("cannot read " + name, e);
     }

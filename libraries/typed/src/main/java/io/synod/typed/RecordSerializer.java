@@ -10,8 +10,9 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Writes the number of fields of a record and then the fields in order. It leaves out new fields at
@@ -74,7 +75,15 @@ final class RecordSerializer extends Serializer<Object> {
 
   private void writeFields(Encoder out, Object record) {
     Object[] values = new Object[fields.size()];
-    Arrays.setAll(values, i -> out.valueOf(fields.get(i), record));
+    int firstNull = values.length;
+    for (int i = 0; i < values.length; i++) {
+      RecordField field = fields.get(i);
+      values[i] = out.valueOf(field, record);
+      if (values[i] == null) {
+        out.needs(Repertoire.FULL, () -> field.name() + " is null: make it an Optional");
+        firstNull = Math.min(firstNull, i);
+      }
+    }
     int count = values.length;
     while (count > first && (count > declared
         ? fields.get(count - 1).codec().isEmpty(values[count - 1])
@@ -82,9 +91,13 @@ final class RecordSerializer extends Serializer<Object> {
       count--;
     }
     out.uses(since);
+    boolean nulls = firstNull < count;
+    if (nulls) {
+      out.writeVarInt(Encoder.WITH_NULLS, true);
+    }
     out.writeVarInt(count, true);
     for (int i = 0; i < count; i++) {
-      out.field(fields.get(i), values[i]);
+      out.field(nulls ? fields.get(i).orNull() : fields.get(i), values[i]);
     }
   }
 
@@ -95,6 +108,7 @@ final class RecordSerializer extends Serializer<Object> {
   }
 
   private Object readFields(Decoder in, Class<?> type) {
+    boolean nulls = in.takes(Encoder.WITH_NULLS);
     int count = in.readVarInt(true);
     if (count < first || count > fields.size()) {
       throw new KryoException(type.getSimpleName() + " with " + count + " fields, where this"
@@ -108,7 +122,7 @@ final class RecordSerializer extends Serializer<Object> {
       RecordField field = fields.get(i);
       if (i < count) {
         in.uses(field.since());
-        values[i] = field.codec().read(in);
+        values[i] = (nulls ? field.orNull() : field).codec().read(in);
       } else {
         values[i] = field.codec().empty().get();
       }
@@ -118,6 +132,12 @@ final class RecordSerializer extends Serializer<Object> {
       in.created(record, fields.get(i), values[i]);
     }
     return record;
+  }
+
+  /** A record like that one, with other values at these positions. */
+  Object with(Object record, Map<Integer, Object> changes) {
+    return create(IntStream.range(0, fields.size())
+        .mapToObj(i -> changes.getOrDefault(i, fields.get(i).held(record))).toArray());
   }
 
   Object create(Object[] values) {

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
@@ -31,7 +32,11 @@ public final class Requests {
     } else if (outcome instanceof Outcome.ResultDropped dropped) {
       throw new CommandFailedException(Effect.APPLIED, null, dropped.detail());
     } else if (outcome instanceof Outcome.Rejected rejected) {
-      throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail());
+      boolean early = rejected.detail().contains(Codec.MALFORMED)
+          && types.use(codec -> codec.needsOrdinaryValues(command));
+      throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail() + (early
+          ? ". A collection or date in a generic field needs level "
+              + Feature.ORDINARY_VALUES.level() + ": see 'synod upgrade status'" : ""));
     }
     throw new CommandFailedException(
         Effect.UNKNOWN, null, ((Outcome.Indeterminate) outcome).detail());

@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -26,6 +27,7 @@ class SnapshotEncoder extends Encoder {
 
   private final int active;
   private final Wrappers wrappers = new Wrappers();
+  private final Views views = new Views();
   private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
   /** Most records have no part that can change, and the identity hash of each would be slow. */
   private final Set<Class<?>> writtenClasses = new HashSet<>();
@@ -37,13 +39,13 @@ class SnapshotEncoder extends Encoder {
   private record Written(int number, String where) {}
 
   /** {@code active} is the active version of the application. */
-  SnapshotEncoder(Kryo kryo, int active) {
-    this(kryo, active, "the state");
+  SnapshotEncoder(Kryo kryo, int active, Repertoire allowed) {
+    this(kryo, active, allowed, "the state");
   }
 
   /** For the content of that field. */
-  SnapshotEncoder(Kryo kryo, int active, String where) {
-    super(kryo);
+  SnapshotEncoder(Kryo kryo, int active, Repertoire allowed, String where) {
+    super(kryo, allowed);
     this.active = active;
     this.where = where;
   }
@@ -139,12 +141,26 @@ class SnapshotEncoder extends Encoder {
   @Override
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
     Collection<?> real = (Collection<?>) wrappers.unwrap(elements);
-    requireNaturalOrder(real instanceof PriorityQueue<?> queue ? queue.comparator() : null);
     long mutablesBefore = mutables;
     container(real, declared, () -> super.collection(real, declared, element));
     if (real instanceof Set<?> set) {
       requireFound(set, element, mutablesBefore);
+      views.note(set, where);
     }
+  }
+
+  @Override
+  Comparator<?> comparatorOf(Collection<?> elements) {
+    return elements instanceof PriorityQueue<?> queue
+        ? queue.comparator() : super.comparatorOf(elements);
+  }
+
+  /** Called when a whole state is written. */
+  final void requireNoViews() {
+    views.find(written.keySet()).ifPresent(field -> {
+      throw new IllegalArgumentException("a collection in " + field + " is a view of another one,"
+          + " which a snapshot cannot restore: copy it, or take the view where you need it");
+    });
   }
 
   @Override

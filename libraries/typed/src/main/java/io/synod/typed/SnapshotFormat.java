@@ -12,16 +12,17 @@ import java.util.function.BiFunction;
 /**
  * The bytes of a snapshot. Format 1 is a {@link ReplicatedState}, encoded like a command. Format 2
  * has 0, 0, 2, the active version, the {@link Agreement} if there is one, and then the state as
- * {@link SnapshotEncoder} writes it.
+ * {@link SnapshotEncoder} writes it. Format 3 is the same with the full {@link Repertoire}.
  */
 final class SnapshotFormat {
-  private static final int FORMAT = 2;
+  private static final byte BASIC = 2;
+  private static final byte FULL = 3;
   private static final int HEADER = 3;
 
   private final Types<?> types;
 
   /**
-   * A state in format 2.
+   * A state in format 2 or 3.
    *
    * @param beyondContent the first thing that format 1 would lose
    */
@@ -34,24 +35,36 @@ final class SnapshotFormat {
     this.types = types;
   }
 
-  Encoded encode(ReplicatedState state, Optional<Agreement> agreement) {
+  /** In format 3 only if it needs that, because consumers may have an earlier release. */
+  Encoded encode(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed) {
     return types.use(codec -> {
-      SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version());
-      return new Encoded(write(out, state, agreement), out.beyondContent());
+      SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version(), allowed);
+      byte[] bytes = write(out, state, agreement);
+      bytes[HEADER - 1] = formatOf(out.used());
+      return new Encoded(bytes, out.beyondContent());
     });
   }
 
   /** Does only the part of {@link #encode} for which the state must stand still. */
-  Draft draft(ReplicatedState state, Optional<Agreement> agreement) {
+  Draft draft(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed) {
     return types.use(codec -> {
-      DraftEncoder out = new DraftEncoder(codec.forState(), state.version());
+      DraftEncoder out = new DraftEncoder(codec.forState(), state.version(), allowed);
       return new Draft(state.version(), write(out, state, agreement), out.gaps());
     });
   }
 
+  private static byte formatOf(Repertoire repertoire) {
+    return repertoire == Repertoire.BASIC ? BASIC : FULL;
+  }
+
+  /** What the cluster has allowed at least, when it wrote that snapshot. */
+  static Repertoire repertoireOf(byte[] snapshot) {
+    return Codec.format(snapshot) == FULL ? Repertoire.FULL : Repertoire.BASIC;
+  }
+
   private static byte[] write(
       SnapshotEncoder out, ReplicatedState state, Optional<Agreement> agreement) {
-    out.writeBytes(new byte[] {0, 0, FORMAT});
+    out.writeBytes(new byte[] {0, 0, formatOf(out.allowed())});
     out.writeVarInt(state.version(), true);
     out.writeBoolean(agreement.isPresent());
     agreement.ifPresent(known -> known.writeTo(out));
@@ -60,6 +73,7 @@ final class SnapshotFormat {
     } catch (KryoException e) {
       throw out.tooDeep(e);
     }
+    out.requireNoViews();
     requireActive(out.version(), state.version());
     return out.toBytes();
   }
@@ -94,10 +108,10 @@ final class SnapshotFormat {
   Head head(byte[] snapshot) throws IOException {
     int format = Codec.format(snapshot);
     // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
-    if (format > FORMAT) {
-      throw new IOException(Release.current().cannotRead("the typed state", format, FORMAT));
+    if (format > FULL) {
+      throw new IOException(Release.current().cannotRead("the typed state", format, FULL));
     }
-    return format < FORMAT ? new Head(Codec.version(snapshot), Optional.empty())
+    return format < BASIC ? new Head(Codec.version(snapshot), Optional.empty())
         : types.use(codec -> head(new Decoder(codec.forState(), snapshot)));
   }
 
@@ -108,7 +122,7 @@ final class SnapshotFormat {
   }
 
   ReplicatedState decode(byte[] snapshot) {
-    return Codec.format(snapshot) < FORMAT
+    return Codec.format(snapshot) < BASIC
         ? types.decode(ReplicatedState.class, snapshot, types.version())
         : decode(snapshot, SnapshotDecoder::new);
   }
@@ -117,7 +131,7 @@ final class SnapshotFormat {
     return types.use(codec -> read(decoder.apply(codec.forState(), snapshot)));
   }
 
-  /** Reads a whole snapshot in format 2. */
+  /** Reads a whole snapshot in format 2 or 3. */
   static ReplicatedState read(Decoder in) {
     head(in);
     ReplicatedState state = (ReplicatedState) in.object();

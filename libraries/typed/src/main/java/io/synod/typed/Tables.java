@@ -34,6 +34,8 @@ final class Tables {
   private final Source source;
   private final Overlay ofCommand;
   private Access access = Access.READ;
+  /** That of the last command. Before, entries come from a state that could hold them. */
+  private Repertoire repertoire = Repertoire.FULL;
   private boolean used;
   /** The highest version of the application that an entry has needed since the last restore. */
   private int version = 1;
@@ -71,7 +73,13 @@ final class Tables {
   /** Adds entries to the table in that field, outside of a command. */
   void fill(int field, Map<?, ?> entries) {
     Place place = places.stream().filter(one -> one.number == field).findFirst().orElseThrow();
-    entries.forEach((key, value) -> store.put(place.key(key), place.encode(value)));
+    entries.forEach((key, value) -> {
+      if (key == null || value == null) {
+        throw new IllegalArgumentException(place.name + " contains null, which a table cannot:"
+            + " remove that entry before the map becomes a table");
+      }
+      store.put(place.key(key), place.encode(value));
+    });
   }
 
   /** Before a snapshot without files is imported: it may lack entries of the initial state. */
@@ -105,8 +113,9 @@ final class Tables {
   }
 
   /** Runs a command. Its changes reach the store only if it returns. */
-  <T> T change(Access allowed, Supplier<T> command) {
+  <T> T change(Access allowed, Repertoire values, Supplier<T> command) {
     used = true;
+    repertoire = values;
     if (places.isEmpty()) {
       return command.get();
     }
@@ -258,9 +267,10 @@ final class Tables {
     private byte[] encode(Object value) {
       return types.use(codec -> {
         try {
-          return encode(new SnapshotEncoder(codec.forState(), 1), AS_IN_SNAPSHOT, value);
+          return encode(
+              new SnapshotEncoder(codec.forState(), 1, repertoire), AS_IN_SNAPSHOT, value);
         } catch (IllegalArgumentException e) {
-          return encode(new Encoder(codec.forState()), AS_IN_COMMAND, value);
+          return encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
         }
       });
     }

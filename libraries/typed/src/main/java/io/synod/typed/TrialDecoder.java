@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -45,7 +46,7 @@ class TrialDecoder extends SnapshotDecoder {
   @Override
   void created(Object record, RecordField field, Object given) {
     Object held = field.held(record);
-    if (held != given && !given.equals(held)
+    if (!Objects.equals(given, held)
         && !Arrays.equals(canonical(field, given), canonical(field, held))) {
       throw new IllegalArgumentException("the constructor changes " + field.name()
           + " again: it must keep a value that the record already had");
@@ -55,13 +56,13 @@ class TrialDecoder extends SnapshotDecoder {
 
   private byte[] canonical(RecordField field, Object value) {
     Encoder out = new CanonicalEncoder(kryo);
-    field.codec().write(out, value);
+    field.codec().orNull().write(out, value);
     return out.toBytes();
   }
 
   /** The two values are equal. A constructor may also copy what is inside of a collection. */
   private void findCopies(RecordField field, Object given, Object held) {
-    if (given == held || given == wrappers.unwrap(held)) {
+    if (given == held || held == null || given == wrappers.unwrap(held)) {
       return;
     }
     if (given instanceof Collection<?> || given instanceof Map<?, ?> || given instanceof byte[]

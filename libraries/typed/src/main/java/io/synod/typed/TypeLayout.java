@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * The part of a {@link Layout} that describes one record or enum. Types are named as in
  * {@link ValueCodec#name}.
  *
- * @param kind {@code record} or {@code enum}, or the roles of a record, such as {@code command}
+ * @param kind {@code record}, {@code enum} or {@code value}, or the roles of a record, such as
+ *     {@code command}
  * @param result the type that a command or query returns; otherwise empty
  */
 record TypeLayout(
@@ -29,7 +30,7 @@ record TypeLayout(
     if (type.isEnum()) {
       EnumSerializer.constants(type).forEach(constant -> parts.add(
           new Part(name(constant, constant.getName()), "", since(constant))));
-    } else {
+    } else if (type.isRecord()) {
       for (RecordComponent field : type.getRecordComponents()) {
         if (!field.isAnnotationPresent(Extension.class)) {
           parts.add(new Part(
@@ -58,7 +59,7 @@ record TypeLayout(
   }
 
   private static String kind(Class<?> type, Class<?> state) {
-    StringJoiner roles = new StringJoiner("+").setEmptyValue("record");
+    StringJoiner roles = new StringJoiner("+").setEmptyValue(type.isRecord() ? "record" : "value");
     if (type.isEnum()) {
       roles.add("enum");
     }

@@ -29,6 +29,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -76,6 +77,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   private RecordsSignal records = new RecordsSignal();
   private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
+  /** What the level of the log allows, as far as the node or a snapshot has shown it. */
+  private Repertoire repertoire = Repertoire.BASIC;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
@@ -101,8 +104,8 @@ public final class TypedStateMachine<S> implements StateMachine {
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
     this.snapshots = new SnapshotFormat(types);
-    byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
-    this.now = types.decode(ReplicatedState.class, copy, 1);
+    SealedTypes.requireNumbers(types);
+    this.now = InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.origin = new InitialState(types, layout, now.state());
     this.tables = new Tables(types, now.state(), disk, entries);
     this.guards = new Guards(types, now);
@@ -115,7 +118,12 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public void acceptOrigin(byte[] ofCluster) {
-    origin.accept(ofCluster, tables);
+    Map<Integer, Object> reordered = origin.accept(ofCluster, tables);
+    if (!reordered.isEmpty() && now.number() == 0) {
+      now = new ReplicatedState(0, now.version(), now.announced(),
+          types.use(codec -> codec.serializerOf(types.state()).with(state(), reordered)));
+      guards = new Guards(types, now);
+    }
   }
 
   /**
@@ -138,6 +146,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
+    repertoire = Repertoire.FULL.in(context.logFormat());
     agreement.ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
     Object decoded = decode(bytes(command), context.logFormat());
@@ -170,15 +179,16 @@ public final class TypedStateMachine<S> implements StateMachine {
   private byte[] applyOrdinary(Command<S, ?> command, Context log) {
     guards.check(command, log);
     ReplicatedState next = now.applied(log.tokenFloor());
-    Object result = tables.change(
-        Tables.Access.WRITE, () -> command.apply(state(), next.context(log.timeMillis())));
+    Object result = tables.change(Tables.Access.WRITE, repertoire,
+        () -> command.apply(state(), next.context(log.timeMillis())));
     now = next;
     return result(command, emit(command, result, log));
   }
 
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
     Execution execution = new Execution(types, tables, now, context);
-    Object result = tables.change(access(content, context), () -> apply(content, execution));
+    Object result =
+        tables.change(access(content, context), repertoire, () -> apply(content, execution));
     if (whole instanceof Wrapping<?>) {
       apply(whole, execution);
     }
@@ -264,6 +274,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (now.state() instanceof Transactions.In state) {
       records.lookAt(state);
     }
+    repertoire = Repertoire.FULL.in(cluster.logFormat());
     besideOlderSynod = !cluster.takesNotes();
     return besideOlderSynod ? Optional.empty()
         : release.dueNote(now, cluster).or(() -> dueNote(cluster))
@@ -421,11 +432,11 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (disk.isPresent()) { // tables in the heap are checked while they are encoded
       SnapshotFormat.requireActive(tables.version(), now.version());
     }
-    if (agreement.isPresent()) {
-      Draft draft = snapshots.draft(now, agreement);
+    if (agreement.isPresent() || repertoire == Repertoire.FULL) {
+      Draft draft = snapshots.draft(now, agreement, repertoire);
       return out -> snapshots.finish(draft, out);
     }
-    SnapshotFormat.Encoded whole = snapshots.encode(now, agreement);
+    SnapshotFormat.Encoded whole = snapshots.encode(now, agreement, repertoire);
     if (besideOlderSynod && whole.beyondContent().isPresent()) {
       throw new IllegalStateException(whole.beyondContent().get() + ", and "
           + Feature.NOTES.refusal("a snapshot that keeps this"));
@@ -440,7 +451,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    Draft whole = snapshots.draft(now, Optional.empty());
+    Draft whole = snapshots.draft(now, Optional.empty(), Repertoire.FULL);
     return Optional.of(new LogicalState(
         types.version() + " (typed " + CanonicalEncoder.FORM + ")",
         out -> out.write(snapshots.canonical(whole))));
@@ -449,7 +460,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */
   @Override
   public Optional<InputStream> openState(Context context) {
-    return Optional.of(StateCopy.streamOf(snapshots.encode(now, Optional.empty()).bytes()));
+    return Optional.of(
+        StateCopy.streamOf(snapshots.encode(now, Optional.empty(), Repertoire.FULL).bytes()));
   }
 
   @Override
@@ -459,6 +471,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       SnapshotFormat.Head head = snapshots.head(content);
       release.requireFit(head.version(), head.agreement());
       advance(snapshots.decode(content), head.agreement());
+      repertoire = SnapshotFormat.repertoireOf(content);
       tables.dropInitialEntries();
       tables = new Tables(types, now.state(), disk, Tables.Source.SNAPSHOT);
       guards = new Guards(types, now);
@@ -469,7 +482,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] result(Object request, Object result) {
-    return types.use(codec -> codec.encodeResult(request, result, now.version()));
+    return types.use(codec -> codec.encodeResult(request, result, now.version(), repertoire));
   }
 
   private static byte[] bytes(ByteBuffer buffer) {

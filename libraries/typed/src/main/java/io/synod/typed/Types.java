@@ -1,10 +1,13 @@
 package io.synod.typed;
 
 import io.synod.api.log.AppliedCommand;
+import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +21,14 @@ import java.util.stream.Stream;
  * number never changes and is never used again for another record. Immutable; any thread may call.
  *
  * <p>Fields can have these types: primitive types and their wrappers, {@code String},
- * {@code byte[]}, {@code BigDecimal}, {@code Instant}, {@code Duration}, {@code UUID}; records and
- * enums with a number, and interfaces of such records; {@code Optional}, {@code List}, {@code Set},
- * {@code SortedSet}, {@code Map}, {@code SortedMap} and {@code Deque} of all these. No value is
- * null: use {@code Optional}. A field of the state can also be a {@link Table}.
+ * {@code byte[]}, {@code BigDecimal}, {@code BigInteger}, {@code UUID}, {@code URI},
+ * {@code Locale}, {@code Currency}, and the dates, times, zones and amounts of {@code java.time};
+ * records, enums and {@linkplain #addValue other values} with a number, and their interfaces;
+ * {@code Optional}, {@code List}, {@code Set}, {@code SortedSet}, {@code Map}, {@code SortedMap}
+ * and {@code Deque} of all these. A field of the state can also be a {@link Table}.
+ *
+ * <p>From level 5 of the cluster on, the state, results and events may contain null. Commands and
+ * queries never do, so that no client can make {@code apply} throw with one.
  *
  * @param <S> the state
  */
@@ -34,19 +41,32 @@ public final class Types<S> {
   private final boolean announcesItself;
   private final SortedMap<Integer, Class<?>> numbers;
   private final List<Block> blocks;
+  private final Map<Class<?>, OwnValue<?>> values;
   private final AtomicReference<Layout> layout = new AtomicReference<>();
   private final CodecPool codecs = new CodecPool(() -> new Codec(this));
+
+  /**
+   * Reads a value for {@link #addValue}.
+   *
+   * @param <T> the value
+   */
+  @FunctionalInterface
+  public interface Parser<T> {
+    /** Never returns null. It may keep the array. */
+    T parse(byte[] bytes) throws IOException;
+  }
 
   /** The types of a building block, its field in the state, and the first value of that. */
   record Block(List<Class<?>> types, RecordComponent field, Supplier<? extends Record> initial) {}
 
   private Types(Class<S> state, int version, boolean announcesItself,
-      SortedMap<Integer, Class<?>> numbers, List<Block> blocks) {
+      SortedMap<Integer, Class<?>> numbers, List<Block> blocks, Map<Class<?>, OwnValue<?>> values) {
     this.state = state;
     this.version = version;
     this.announcesItself = announcesItself;
     this.numbers = numbers;
     this.blocks = blocks;
+    this.values = values;
   }
 
   /**
@@ -54,7 +74,7 @@ public final class Types<S> {
    * new replica gets them from a snapshot.
    */
   public static <S extends Record> Types<S> of(int number, Class<S> state) {
-    return new Types<>(state, 1, true, new TreeMap<>(), List.of()).add(number, state);
+    return new Types<>(state, 1, true, new TreeMap<>(), List.of(), Map.of()).add(number, state);
   }
 
   /**
@@ -63,12 +83,48 @@ public final class Types<S> {
    * @throws IllegalArgumentException if the number or the type was added before
    */
   public Types<S> add(int number, Class<?> type) {
+    if (!type.isRecord() && !type.isEnum()) {
+      throw new IllegalArgumentException(type + " is neither a record nor an enum: "
+          + (isBuiltIn(type) || type.isInterface() ? "it needs no number" : "use addValue"));
+    }
+    return with(number, type, values);
+  }
+
+  private boolean isBuiltIn(Class<?> type) {
+    return ValueCodecs.OF_JDK.containsKey(type)
+        || new ValueCodecs(this).scalars().containsKey(type);
+  }
+
+  /**
+   * Adds an immutable class that is no record, with the code that writes and reads it. For a
+   * Protobuf message: {@code addValue(7, Order.class, Order::toByteArray, Order::parseFrom)}.
+   *
+   * <p>Any thread may call the two functions, which must not block. Equal values must have equal
+   * bytes in every JVM, and each later release of the application must parse them. The bytes of a
+   * request come from a client: if the parser throws there, the request is rejected.
+   *
+   * @throws IllegalArgumentException as {@link #add}, and for a class that needs no such code
+   */
+  public <T> Types<S> addValue(
+      int number, Class<T> type, Function<? super T, byte[]> writer, Parser<T> parser) {
+    return addValue(number, type, 1, writer, parser);
+  }
+
+  /** The same for a class that version {@code since} of the application adds; see {@link Since}. */
+  public <T> Types<S> addValue(
+      int number, Class<T> type, int since, Function<? super T, byte[]> writer, Parser<T> parser) {
+    if (isBuiltIn(type)) {
+      throw new IllegalArgumentException(type.getName() + " needs no number");
+    }
+    Map<Class<?>, OwnValue<?>> more = new HashMap<>(values);
+    more.put(type, new OwnValue<>(type, since, writer, parser));
+    return with(number, type, Map.copyOf(more));
+  }
+
+  private Types<S> with(int number, Class<?> type, Map<Class<?>, OwnValue<?>> allValues) {
     if (number < 1 || number > MAX_NUMBER) {
       throw new IllegalArgumentException(
           type + " has the number " + number + ": use 1 to " + MAX_NUMBER);
-    }
-    if (!type.isRecord() && !type.isEnum()) {
-      throw new IllegalArgumentException(type + " is neither a record nor an enum");
     }
     if (numbers.containsKey(number) || numbers.containsValue(type)) {
       throw new IllegalArgumentException(
@@ -76,7 +132,7 @@ public final class Types<S> {
     }
     SortedMap<Integer, Class<?>> more = new TreeMap<>(numbers);
     more.put(number, type);
-    return new Types<>(state, version, announcesItself, more, blocks);
+    return new Types<>(state, version, announcesItself, more, blocks, allValues);
   }
 
   /**
@@ -108,7 +164,7 @@ public final class Types<S> {
     List<Block> more = new ArrayList<>(blocks);
     more.add(new Block(List.copyOf(types), field, initial));
     return new Types<>(
-        state, version, announcesItself, addAll(first, types).numbers, List.copyOf(more));
+        state, version, announcesItself, addAll(first, types).numbers, List.copyOf(more), values);
   }
 
   /** The version of this release of the application; 1 without this call. See {@link Since}. */
@@ -116,7 +172,7 @@ public final class Types<S> {
     if (number < 1 || number > MAX_VERSION) {
       throw new IllegalArgumentException("version " + number + ": use 1 to " + MAX_VERSION);
     }
-    return new Types<>(state, number, announcesItself, numbers, blocks);
+    return new Types<>(state, number, announcesItself, numbers, blocks, values);
   }
 
   /**
@@ -125,7 +181,7 @@ public final class Types<S> {
    * for each replica. A new cluster or group begins with version 1, too.
    */
   public Types<S> announcedManually() {
-    return new Types<>(state, version, false, numbers, blocks);
+    return new Types<>(state, version, false, numbers, blocks, values);
   }
 
   /**
@@ -154,7 +210,9 @@ public final class Types<S> {
    * @throws IllegalArgumentException if an event needs a later version of the application
    */
   public List<Object> events(AppliedCommand applied) {
-    return applied.events().stream().map(event -> decode(Object.class, event, version)).toList();
+    return applied.events().stream()
+        .map(event -> use(codec -> codec.decode(Object.class, event, version, Repertoire.FULL)))
+        .toList();
   }
 
   /** See {@link Codec#decode}. */
@@ -178,6 +236,10 @@ public final class Types<S> {
 
   List<Block> blocks() {
     return blocks;
+  }
+
+  Map<Class<?>, OwnValue<?>> ownValues() {
+    return values;
   }
 
   Class<S> state() {

@@ -23,10 +23,25 @@ record ValueCodec(
     this(name, writer, reader, empty, true);
   }
 
+  /** For a value that consists of no others. {@code empty} may be null. */
+  static <T> ValueCodec scalar(
+      Class<T> type, T empty, BiConsumer<Encoder, T> writer, Function<Decoder, T> reader) {
+    return new ValueCodec(type.getSimpleName(),
+        (out, value) -> writer.accept(out, type.cast(value)),
+        reader::apply, empty == null ? null : () -> empty, false);
+  }
+
+  /** The same after a byte that says whether there is a value. */
+  ValueCodec orNull() {
+    return new ValueCodec(name, (out, value) -> {
+      out.writeBoolean(value != null);
+      if (value != null) {
+        write(out, value);
+      }
+    }, in -> in.readBoolean() ? read(in) : null, empty, isComposed);
+  }
+
   void write(Encoder out, Object value) {
-    if (value == null) {
-      throw new IllegalArgumentException("a collection contains null");
-    }
     writer.accept(out, value);
   }
 

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 
 /** Finds the codec of a declared type. */
 final class ValueCodecs {
+  static final Map<Class<?>, ValueCodec> OF_JDK = JdkValues.codecs();
+
   /** Decimal numbers with more digits would make a later addition slow. */
   private static final int MAX_SCALE = 1000;
 
@@ -60,12 +62,13 @@ final class ValueCodecs {
   private final SortedMap<Integer, Class<?>> numbered;
   private final Class<?> state;
   private final List<Types.Block> blocks;
+  private final Map<Class<?>, OwnValue<?>> own;
 
-  /** For fields whose records and enums are {@code numbered}. */
-  ValueCodecs(SortedMap<Integer, Class<?>> numbered, Class<?> state, List<Types.Block> blocks) {
-    this.blocks = blocks;
-    this.state = state;
-    this.numbered = numbered;
+  ValueCodecs(Types<?> types) {
+    this.blocks = types.blocks();
+    this.state = types.state();
+    this.numbered = types.numbers();
+    this.own = types.ownValues();
     scalar(Integer.class, 0, (out, v) -> out.writeVarInt(v, false), in -> in.readVarInt(false));
     scalar(Long.class, 0L, (out, v) -> out.writeVarLong(v, false), in -> in.readVarLong(false));
     scalar(String.class, "", Encoder::text, Decoder::text);
@@ -92,8 +95,11 @@ final class ValueCodecs {
     return scalars;
   }
 
-  /** The version that added a record or an enum. */
+  /** The version that added a type with a number. */
   int since(Class<?> type) {
+    if (own.containsKey(type)) {
+      return own.get(type).since();
+    }
     Class<?> listed = Extensions.TYPES.contains(type) ? Transactions.class : type;
     return blocks.stream().filter(block -> block.types().contains(listed))
         .mapToInt(block -> RecordSerializer.since(block.field()))
@@ -137,6 +143,8 @@ final class ValueCodecs {
     ValueCodec scalar = scalars.get(MethodType.methodType(raw).wrap().returnType());
     if (scalar != null) {
       return scalar;
+    } else if (OF_JDK.containsKey(raw)) {
+      return OF_JDK.get(raw);
     } else if (raw == Table.class) {
       throw new IllegalArgumentException("only a field of the state itself can be a Table");
     } else if (raw == Optional.class) {
@@ -157,7 +165,7 @@ final class ValueCodecs {
           || Collection.class.isAssignableFrom(raw)
           ? raw.getSimpleName() + " has no order that is equal at all replicas, or is unknown: use"
               + " TreeMap, TreeSet, ArrayList or ArrayDeque"
-          : raw.getName() + " has no number: add it to Types, or use a type that Types lists");
+          : withoutNumber(raw));
     }
     if (raw == Object.class) {
       return numbered("Object", raw);
@@ -167,9 +175,21 @@ final class ValueCodecs {
         + "{" + String.join(",", numbers) + "}", raw);
   }
 
+  /** Says what to do about a type that cannot be written. */
+  static String withoutNumber(Class<?> type) {
+    if (type.isArray()) {
+      return type.getTypeName() + " is an array: use a List";
+    }
+    return type.getName() + " has no number: " + (type.isRecord() || type.isEnum()
+        ? "add it to Types" : type.isInterface() ? "add its records to Types"
+        : "if it is immutable, add it with Types.addValue, and otherwise use a record");
+  }
+
   /** An object with the number of its class, because it may be one of several. */
   private static ValueCodec numbered(String name, Class<?> declared) {
-    return new ValueCodec(name, Encoder::object, in -> {
+    BiConsumer<Encoder, Object> writer =
+        Undeclared.fitsInto(declared) ? Encoder::anyObject : Encoder::object;
+    return new ValueCodec(name, writer, in -> {
       Object value = in.object();
       if (!declared.isInstance(value)) {
         throw new KryoException(value.getClass() + " is no " + declared);
@@ -223,9 +243,7 @@ final class ValueCodecs {
 
   private <T> void scalar(
       Class<T> type, T empty, BiConsumer<Encoder, T> writer, Function<Decoder, T> reader) {
-    scalars.put(type, new ValueCodec(type.getSimpleName(),
-        (out, value) -> writer.accept(out, type.cast(value)),
-        reader::apply, empty == null ? null : () -> empty, false));
+    scalars.put(type, ValueCodec.scalar(type, empty, writer, reader));
   }
 
   static Type argument(Type type, int index) {

@@ -13,11 +13,16 @@ import java.util.stream.Stream;
  */
 final class Wrappers {
   private static final String JDK = "java.util.Collections$";
+  /** The results of {@code buildList} and the like. */
+  private static final String KOTLIN = "kotlin.collections.builders.";
   private static final ClassValue<Boolean> WRAPPER =
       named(JDK + "Unmodifiable", JDK + "Synchronized", JDK + "Checked");
   private static final ClassValue<Boolean> IMMUTABLE = named(
       "java.util.ImmutableCollections$", JDK + "Empty", JDK + "Singleton", JDK + "CopiesList",
-      "com.google.common.collect.Immutable", "kotlin.collections.Empty");
+      "com.google.common.collect.Immutable", "kotlin.collections.Empty",
+      KOTLIN + "ListBuilder", KOTLIN + "SetBuilder", KOTLIN + "MapBuilder");
+  private static final ClassValue<Boolean> RANDOM =
+      named("java.util.ImmutableCollections$Set", "java.util.ImmutableCollections$Map");
 
   /** Null until it is needed. */
   private Probe probe;
@@ -36,6 +41,15 @@ final class Wrappers {
   /** For a result of {@link #unwrap}. */
   static boolean isImmutable(Object value) {
     return IMMUTABLE.get(value.getClass()) || WRAPPER.get(value.getClass());
+  }
+
+  static boolean isWrapper(Object value) {
+    return WRAPPER.get(value.getClass());
+  }
+
+  /** Whether each JVM draws another order for it. */
+  static boolean hasRandomOrder(Object value) {
+    return RANDOM.get(value.getClass());
   }
 
   /** The collection or map behind all wrappers; any other value as it is. */

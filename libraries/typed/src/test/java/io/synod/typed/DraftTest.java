@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import static io.synod.typed.Repertoire.BASIC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,11 +65,11 @@ class DraftTest {
     Basket points = new Basket(many(i -> new Point(i, Optional.of("the number " + i))));
     ReplicatedState state = state(before, points, after, new Index(byName(points.items())), before,
         after, points, new Basket(points.items()), new Basket(many(i -> "" + i)), after);
-    Draft draft = format.draft(state, Optional.empty());
+    Draft draft = format.draft(state, Optional.empty(), BASIC);
 
     assertThat(draft.outline().length).isLessThan(100);
     assertThat(TYPES.<Boolean>use(codec -> OutlineTrial.passes(codec, draft))).isTrue();
-    assertThat(finished(draft)).isEqualTo(format.encode(state, Optional.empty()).bytes());
+    assertThat(finished(draft)).isEqualTo(format.encode(state, Optional.empty(), BASIC).bytes());
   }
 
   @Test
@@ -78,8 +79,8 @@ class DraftTest {
     Sorted sorted = new Sorted(byName(many(i -> i)));
     Blobs blobs = new Blobs(many(i -> new byte[1]));
     ReplicatedState state = state(new Index(byName(mixed.items())), mixed, sorted, blobs);
-    final byte[] expected = format.encode(state, Optional.empty()).bytes();
-    final Draft draft = format.draft(state, Optional.empty());
+    final byte[] expected = format.encode(state, Optional.empty(), BASIC).bytes();
+    final Draft draft = format.draft(state, Optional.empty(), BASIC);
 
     inner.items().add(1);
     sorted.entries().clear();
@@ -107,7 +108,7 @@ class DraftTest {
   }
 
   private void assertRefused(Object part, String reason) {
-    Draft draft = format.draft(state(part), Optional.empty());
+    Draft draft = format.draft(state(part), Optional.empty(), BASIC);
     assertThatThrownBy(() -> finished(draft)).hasMessageContaining(reason);
   }
 

@@ -8,8 +8,10 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,45 @@ class InitialStateTest {
   private static StateMachine later(long fee) {
     return new TypedStateMachine<>(
         Types.of(1, Later.class).add(2, Scan.class).version(2), new Later(ROWS, fee, List.of()));
+  }
+
+  record Teams(List<Set<String>> all, Map<String, Long> rows) {}
+
+  private static TypedStateMachine<Teams> teams(Set<String> team, Map<String, Long> rows) {
+    return new TypedStateMachine<>(Types.of(1, Teams.class), new Teams(List.of(team), rows));
+  }
+
+  @Test
+  void anOrderThatEachJvmDrawsIsSortedAndAnyOtherIsKept() {
+    String[] names = {"ab", "cd", "ef", "gh", "ij", "kl", "mn", "op"};
+    Teams state =
+        teams(Set.of(names), new LinkedHashMap<>(new TreeMap<>(ROWS).descendingMap())).state();
+    assertThat(state.all.get(0)).containsExactly(names);
+    assertThat(state.rows.keySet()).containsExactly("b", "a");
+  }
+
+  @Test
+  void aReplicaTakesTheOrderOfItsCluster() {
+    TypedStateMachine<Teams> first = teams(new LinkedHashSet<>(List.of("y", "x")),
+        new LinkedHashMap<>(new TreeMap<>(ROWS).descendingMap()));
+    TypedStateMachine<Teams> other = teams(Set.of("x", "y"), ROWS);
+    other.acceptOrigin(first.describeOrigin().orElseThrow());
+    assertThat(other.state()).hasToString("Teams[all=[[y, x]], rows={b=2, a=1}]");
+  }
+
+  sealed interface Pet {}
+
+  record Cat() implements Pet {}
+
+  record Dog() implements Pet {}
+
+  record Home(List<Pet> pets) {}
+
+  @Test
+  void aSealedSubtypeWithoutANumberIsRefusedAtTheStart() {
+    assertThatThrownBy(() ->
+        new TypedStateMachine<>(Types.of(1, Home.class).add(2, Cat.class), new Home(List.of())))
+        .hasMessageContainingAll("Home.pets", Dog.class.getName());
   }
 
   @Test

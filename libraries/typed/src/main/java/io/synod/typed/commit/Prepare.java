@@ -1,6 +1,8 @@
 package io.synod.typed.commit;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.Context;
 import io.synod.typed.Executed;
@@ -8,6 +10,8 @@ import io.synod.typed.Execution;
 import io.synod.typed.Extension;
 import io.synod.typed.FreesSpace;
 import io.synod.typed.Keys;
+import io.synod.typed.Warnings;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -95,10 +99,28 @@ record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<
 
   /** Parts that share a key may each fit alone, but not together. So each sees those before it. */
   private Vote prepareAll(Object state, Execution execution) {
-    boolean dependent = shareKeys();
-    Object seen = dependent ? execution.copyOfState() : state;
+    if (!shareKeys()) {
+      return prepareEach(parts(), state, false, execution);
+    } else if (!Feature.ISOLATED_TRIALS.isIn(execution.log().logFormat())) {
+      return prepareEach(parts(), execution.copyOfState(), true, execution);
+    }
+    try {
+      return prepareEach(
+          ((Prepare) execution.copyOf(this)).parts(), execution.copyOfState(), true, execution);
+    } catch (CommandRejectedException | OlderReleaseException | UncheckedIOException e) {
+      throw e; // the last two may concern this replica alone
+    } catch (RuntimeException e) {
+      // The message of an exception can differ between JVMs, so only the log gets it.
+      Warnings.log("the transaction " + id.unique() + " aborts, because its parts fail: " + e);
+      throw new CommandRejectedException("its parts fail together, with "
+          + e.getClass().getName() + "; the log of a replica has more");
+    }
+  }
+
+  private Vote prepareEach(
+      List<Part<?, ?>> parts, Object seen, boolean dependent, Execution execution) {
     List<byte[]> results = new ArrayList<>();
-    for (Part<?, ?> one : parts()) {
+    for (Part<?, ?> one : parts) {
       Context context = execution.context();
       results.add(execution.encodeResult(one, forAnyState(one).prepare(seen, context)));
       if (results.size() <= more.size()) {

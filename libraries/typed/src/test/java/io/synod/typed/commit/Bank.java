@@ -8,7 +8,6 @@ import io.synod.typed.Table;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import io.synod.typed.cache.Leases;
-import java.util.Collections;
 import java.util.List;
 
 /** A state with accounts in a table, and the numbers of its bookings in the heap. */
@@ -16,7 +15,7 @@ record Bank(Table<String, Long> accounts, List<Long> bookings, Transactions tran
     Leases leases) implements Transactions.In, Leases.In {
   static final long OPENING = 100;
   static final Types<Bank> TYPES = Types.of(1, Bank.class).version(2)
-      .addAll(2, List.of(Book.class, Sum.class, Audit.class, Crash.class))
+      .addAll(2, List.of(Book.class, Sum.class, Audit.class, Crash.class, Drain.class))
       .addAll(100, Transactions.TYPES).addAll(200, Leases.TYPES);
 
   static TypedStateMachine<Bank> machine() {
@@ -76,16 +75,34 @@ record Bank(Table<String, Long> accounts, List<Long> bookings, Transactions tran
     public void commit(Bank bank, Context context) {}
   }
 
+  /** Moves its last number into the bookings, and throws if it has none. */
+  record Drain(List<Long> numbers) implements Part<Bank, Void> {
+    @Override
+    public List<String> keys() {
+      return List.of("accounts");
+    }
+
+    @Override
+    public Void prepare(Bank bank, Context context) {
+      return null;
+    }
+
+    @Override
+    public void commit(Bank bank, Context context) {
+      bank.bookings.add(numbers.remove(numbers.size() - 1));
+    }
+  }
+
   /** Its value cannot be sent, and its commit may throw. */
-  record Crash(boolean inCommit) implements Part<Bank, List<Long>> {
+  record Crash(boolean inCommit) implements Part<Bank, Object> {
     @Override
     public List<String> keys() {
       return List.of();
     }
 
     @Override
-    public List<Long> prepare(Bank bank, Context context) {
-      return Collections.singletonList(null);
+    public Object prepare(Bank bank, Context context) {
+      return List.of(new Object());
     }
 
     @Override

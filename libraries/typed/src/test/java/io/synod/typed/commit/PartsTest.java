@@ -65,6 +65,23 @@ class PartsTest {
     assertThat(east.apply(new Audit())).hasSize(2).doesNotHaveDuplicates();
   }
 
+  /** A log of level 4 must replay as it was applied, with the changed part. */
+  @ParameterizedTest
+  @CsvSource({"5, 2", "4, 1"})
+  void theTrialOfACommitChangesNoPart(int level, long booked) {
+    east.logFormat = level;
+    inEast(new Bank.Drain(List.of(1L, 2L)), new Audit()).orThrow();
+    assertThat(east.apply(new Audit())).containsExactly(booked);
+  }
+
+  @Test
+  void aTrialThatThrowsOnlyAbortsItsTransaction() {
+    assertFails(Kind.REFUSED,
+        inEast(new Book("ann", 1), new Bank.Drain(List.of()), new Audit())::orThrow);
+    assertThat(east.query(new Sum())).isZero();
+    assertThat(east.apply(new Audit())).isEmpty();
+  }
+
   @Test
   void severalPartsAreMalformedUntilAllReplicasKnowThem() {
     east.logFormat = 3;

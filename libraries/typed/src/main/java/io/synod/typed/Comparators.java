@@ -1,0 +1,38 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** The bytes of a comparator: 0 and a record or enum, or the number of one of the JDK's. */
+final class Comparators {
+  /** Numbered from 1, so new ones come last. */
+  private static final List<Comparator<String>> OF_JDK = List.of(
+      Comparator.naturalOrder(), Comparator.reverseOrder(), String.CASE_INSENSITIVE_ORDER,
+      Collections.reverseOrder(String.CASE_INSENSITIVE_ORDER));
+
+  private Comparators() {}
+
+  static boolean canWrite(Comparator<?> order) {
+    return OF_JDK.contains(order) || order instanceof Record || order instanceof Enum<?>;
+  }
+
+  static void write(Encoder out, Comparator<?> order) {
+    int number = OF_JDK.indexOf(order) + 1;
+    out.writeByte(number);
+    if (number == 0) {
+      out.object(order);
+    }
+  }
+
+  static Comparator<?> read(Decoder in) {
+    int number = in.readByteUnsigned();
+    if (number > 0 && number <= OF_JDK.size()) {
+      return OF_JDK.get(number - 1);
+    } else if (number == 0 && in.object() instanceof Comparator<?> order) {
+      return order;
+    }
+    throw new KryoException("no comparator");
+  }
+}

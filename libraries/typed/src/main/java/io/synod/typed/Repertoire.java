@@ -1,0 +1,25 @@
+package io.synod.typed;
+
+import io.synod.api.format.Feature;
+
+/** Which values may be written in a place, beyond those that every release reads. */
+enum Repertoire {
+  /** None: the cluster is below the level of {@link Feature#ORDINARY_VALUES}. */
+  BASIC,
+  /**
+   * {@link Undeclared} values. Applications rely on requests without null and without a comparator
+   * of the client's choice: an exception in {@code apply} would stop all replicas.
+   */
+  REQUEST,
+  /** Also null and comparators, in what the application itself has made. */
+  FULL;
+
+  /** This one, if a log of that format allows it. */
+  Repertoire in(int logFormat) {
+    return Feature.ORDINARY_VALUES.isIn(logFormat) ? this : BASIC;
+  }
+
+  boolean includes(Repertoire other) {
+    return compareTo(other) >= 0;
+  }
+}

@@ -1,0 +1,48 @@
+package io.synod.typed;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds a record that the state may hold by its declaration, but that no snapshot could. */
+final class SealedTypes {
+  private final Types<?> types;
+  private final Set<Class<?>> seen = new HashSet<>();
+
+  private SealedTypes(Types<?> types) {
+    this.types = types;
+  }
+
+  /** Throws an {@link IllegalArgumentException} that names the record and the field. */
+  static void requireNumbers(Types<?> types) {
+    new SealedTypes(types).visit(types.state(), "the state");
+  }
+
+  private void visit(Type type, String field) {
+    if (type instanceof ParameterizedType generic) {
+      Stream.of(generic.getActualTypeArguments()).forEach(argument -> visit(argument, field));
+    }
+    Class<?> raw = ValueCodecs.raw(type);
+    if (!seen.add(raw)) {
+      return;
+    } else if (raw.isRecord()) {
+      Stream.of(raw.getRecordComponents())
+          .forEach(one -> visit(one.getGenericType(), raw.getSimpleName() + "." + one.getName()));
+    } else if (raw.isInterface() && raw.isSealed()) {
+      Stream.of(raw.getPermittedSubclasses())
+          .filter(subtype -> RecordSerializer.since(subtype) <= types.version())
+          .forEach(subtype -> visitSubtype(subtype, field));
+    }
+  }
+
+  private void visitSubtype(Class<?> subtype, String field) {
+    if ((subtype.isRecord() || subtype.isEnum()) && !types.numbers().containsValue(subtype)) {
+      throw new IllegalArgumentException(field + " can hold a " + subtype.getName() + ", which has"
+          + " no number: add it to Types. For a cluster that exists, also mark it with @Since("
+          + (types.version() + 1) + "), and raise the version");
+    }
+    visit(subtype, field);
+  }
+}

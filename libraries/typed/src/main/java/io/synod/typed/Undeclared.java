@@ -1,0 +1,52 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A value without a number, in a field whose declaration does not name its type: a list in a
+ * generic record, for example. Its bytes are the position of its type, and then the value.
+ */
+record Undeclared(int position, Object value) {
+  /** The first that fits counts. Positions are stored, so new types go into {@link JdkValues}. */
+  private static final List<Class<?>> TYPES = Stream.concat(
+      Stream.<Class<?>>of(Optional.class, List.class, SortedSet.class, Set.class, Queue.class,
+          Collection.class, SortedMap.class, Map.class),
+      ValueCodecs.OF_JDK.keySet().stream()).toList();
+
+  /** Whether a field of that type can hold such a value. */
+  static boolean fitsInto(Class<?> declared) {
+    return TYPES.stream().anyMatch(declared::isAssignableFrom);
+  }
+
+  static Optional<Undeclared> of(Object value) {
+    return IntStream.range(0, TYPES.size()).filter(i -> TYPES.get(i).isInstance(value))
+        .mapToObj(i -> new Undeclared(i, value)).findFirst();
+  }
+
+  /** Writes this record, and reads its value. */
+  static ValueCodec codec(ValueCodecs values) {
+    List<ValueCodec> codecs = TYPES.stream().map(values::of).toList();
+    return new ValueCodec("Object", (out, record) -> {
+      Undeclared undeclared = (Undeclared) record;
+      out.writeByte(undeclared.position);
+      codecs.get(undeclared.position).write(out, undeclared.value);
+    }, in -> {
+      in.needs(Repertoire.REQUEST);
+      int position = in.readByteUnsigned();
+      if (position >= codecs.size()) {
+        throw new KryoException("a value of the kind " + position);
+      }
+      return codecs.get(position).read(in);
+    }, null);
+  }
+}

@@ -1,0 +1,83 @@
+package io.synod.typed;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.IntStream;
+
+/**
+ * Finds sets that show another part of the state, although their class does not say so. Restored,
+ * they would be copies that no longer follow it. For one snapshot, while the state stands still.
+ */
+final class Views {
+  private final List<Candidate> candidates = new ArrayList<>();
+
+  private record Candidate(Set<?> set, String where) {}
+
+  /** The state has that result of {@link Wrappers#unwrap} in that field. */
+  void note(Set<?> set, String where) {
+    if (isRange(set) || Wrappers.isWrapper(set) || set instanceof ConcurrentHashMap.KeySetView) {
+      candidates.add(new Candidate(set, where));
+    }
+  }
+
+  /** The field of a view, given all objects of the state that can change, by their identity. */
+  Optional<String> find(Set<Object> mutable) {
+    if (candidates.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<Object, Object> keySets = new IdentityHashMap<>();
+    return candidates.stream()
+        .filter(one -> one.set instanceof ConcurrentHashMap.KeySetView<?, ?> keys
+            ? mutable.contains(keys.getMap())
+                || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys
+            : isRange(one.set) && mutable.stream().anyMatch(other -> mayShow(one.set, other)))
+        .findFirst().or(() -> ofEnumSet(mutable)).map(Candidate::where);
+  }
+
+  /** Only the spliterator tells the result of {@code headSet} and the like from a whole set. */
+  private static boolean isRange(Set<?> set) {
+    if (set instanceof TreeSet<?>) {
+      return !set.spliterator().hasCharacteristics(Spliterator.SIZED | Spliterator.SORTED);
+    }
+    return set instanceof ConcurrentSkipListSet<?>
+        && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
+  }
+
+  private static boolean mayShow(Set<?> range, Object other) {
+    return other != range && other.getClass() == range.getClass() && other instanceof Set<?> set
+        && (isRange(set) || new HashSet<>(set).containsAll(range));
+  }
+
+  /** Nothing shows which EnumSet a wrapper has. So this inverts them all for a moment. */
+  private Optional<Candidate> ofEnumSet(Set<Object> mutable) {
+    List<Object> enumSets = mutable.stream().filter(EnumSet.class::isInstance).toList();
+    List<Candidate> wrappers = enumSets.isEmpty() ? List.of()
+        : candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
+    List<Object[]> before = wrappers.stream().map(one -> one.set.toArray()).toList();
+    enumSets.forEach(set -> invert((EnumSet<?>) set));
+    try {
+      return IntStream.range(0, wrappers.size())
+          .filter(i -> !Arrays.equals(before.get(i), wrappers.get(i).set.toArray()))
+          .mapToObj(wrappers::get).findFirst();
+    } finally {
+      enumSets.forEach(set -> invert((EnumSet<?>) set));
+    }
+  }
+
+  private static <E extends Enum<E>> void invert(EnumSet<E> set) {
+    EnumSet<E> others = EnumSet.complementOf(set);
+    set.clear();
+    set.addAll(others);
+  }
+}
