@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.node.NodeStatus;
-import io.synod.replication.log.LevelSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

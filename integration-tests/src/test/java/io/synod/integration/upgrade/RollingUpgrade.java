@@ -4,13 +4,13 @@ import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.integration.harness.ThisJvm;
-import io.synod.replication.log.LevelSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -4,9 +4,9 @@ import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.PreviousRelease;
-import io.synod.replication.log.LevelSettings;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

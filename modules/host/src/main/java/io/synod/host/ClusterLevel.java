@@ -1,6 +1,7 @@
 package io.synod.host;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.UpgradeStatus;
@@ -9,7 +10,6 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.HostEntry.Profile;
-import io.synod.replication.log.LevelSettings;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

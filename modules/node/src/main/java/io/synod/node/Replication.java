@@ -199,8 +199,12 @@ public final class Replication {
     return digests;
   }
 
-  /** Raises the level of the log. */
-  public LogFormatUpgrade upgrade() {
+  /** For a replica in a host: the cluster has that level. */
+  public void onHostsLevel(int level) {
+    upgrade.onHostsLevel(level);
+  }
+
+  LogFormatUpgrade upgrade() {
     return upgrade;
   }
 

@@ -3,6 +3,7 @@ package io.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.LogFormat;
@@ -10,7 +11,6 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.api.plugin.Settings;
-import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;

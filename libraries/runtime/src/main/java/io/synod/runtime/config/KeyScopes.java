@@ -1,6 +1,7 @@
 package io.synod.runtime.config;
 
 import io.synod.abd.AbdSettings;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.plugin.KeyScope;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
@@ -9,7 +10,6 @@ import io.synod.node.leader.LeaderPreference;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LevelSettings;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

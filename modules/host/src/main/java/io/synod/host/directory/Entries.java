@@ -2,6 +2,7 @@ package io.synod.host.directory;
 
 import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,7 @@ public final class Entries {
 
   /** The order that raises the cluster to that level. */
   public static Order.Define raising(int level) {
-    return new Order.Define(new TreeMap<>(Map.of(LEVEL + level, "true")));
+    return new Order.Define(new TreeMap<>(Collections.singletonMap(LEVEL + level, "true")));
   }
 
   /**

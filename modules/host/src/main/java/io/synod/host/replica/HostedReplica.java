@@ -216,7 +216,7 @@ public final class HostedReplica implements MessageHandler {
 
   /** The cluster has that level. A leader proposes it, which wakes the group. */
   public void onLevel(int level) {
-    core.replication().upgrade().onHostsLevel(level);
+    core.replication().onHostsLevel(level);
   }
 
   /** A message of the node to itself. */

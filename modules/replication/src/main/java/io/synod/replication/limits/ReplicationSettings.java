@@ -1,9 +1,9 @@
 package io.synod.replication.limits;
 
+import io.synod.api.format.LevelSettings;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
-import io.synod.replication.log.LevelSettings;
 import io.synod.replication.log.LogPosition;
 import java.time.Duration;
 import java.util.List;

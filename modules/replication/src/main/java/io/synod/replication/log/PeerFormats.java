@@ -2,6 +2,7 @@ package io.synod.replication.log;
 
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.NodeId;

@@ -5,6 +5,7 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.ClusterId;

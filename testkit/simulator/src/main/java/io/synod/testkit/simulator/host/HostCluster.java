@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.format.LevelSettings;
 import io.synod.api.host.GroupId;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.api.plugin.FixedLimit;
@@ -8,7 +9,6 @@ import io.synod.host.HostSettings;
 import io.synod.host.Request;
 import io.synod.host.directory.Copy;
 import io.synod.register.readlease.LeaseSettings;
-import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.SimulationReport;

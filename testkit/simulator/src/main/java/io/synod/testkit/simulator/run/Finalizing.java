@@ -1,10 +1,10 @@
 package io.synod.testkit.simulator.run;
 
 import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.node.NodeCore;
-import io.synod.replication.log.LevelSettings;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Optional;

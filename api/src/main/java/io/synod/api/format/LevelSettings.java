@@ -1,6 +1,5 @@
-package io.synod.replication.log;
+package io.synod.api.format;
 
-import io.synod.api.format.Feature;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import java.util.List;
