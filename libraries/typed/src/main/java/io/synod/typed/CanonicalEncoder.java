@@ -4,8 +4,8 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -33,14 +33,12 @@ final class CanonicalEncoder extends Encoder {
     return field.held(record);
   }
 
+  /** A constructor may have given a value of a table a comparator that is not stored. */
   @Override
-  void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    elements(elements, element);
-  }
-
-  @Override
-  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    entries(map, key, value);
+  void order(Comparator<?> comparator) {
+    if (comparator != null && Comparators.canWrite(comparator)) {
+      super.order(comparator);
+    }
   }
 
   /** Whether the value has a set or map whose order these bytes do not show. */

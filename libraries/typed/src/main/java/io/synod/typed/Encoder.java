@@ -71,7 +71,7 @@ class Encoder extends Output {
     Optional<Undeclared> undeclared =
         kryo.getClassResolver().getRegistration(value.getClass()) == null
             ? Undeclared.of(value) : Optional.empty();
-    undeclared.ifPresent(any -> needs(Repertoire.REQUEST,
+    undeclared.ifPresent(one -> needs(Undeclared.neededFor(one.position()),
         () -> value.getClass().getName() + " has no number: declare the type of its field"));
     object(undeclared.isPresent() ? undeclared.get() : value);
   }
@@ -208,7 +208,8 @@ class Encoder extends Output {
     return table.inHeap();
   }
 
-  private void order(Comparator<?> comparator) {
+  /** Null stands for the natural order. */
+  void order(Comparator<?> comparator) {
     if (comparator == null) {
       return;
     } else if (!Comparators.canWrite(comparator) && allowed != Repertoire.REQUEST) {

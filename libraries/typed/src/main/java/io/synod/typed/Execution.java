@@ -42,6 +42,11 @@ public final class Execution {
     return types.use(codec -> codec.encodeResult(command, result, next.version(), allowed()));
   }
 
+  /** Whether that value has no number, so that only {@link #encodeResult} suits every level. */
+  public static boolean needsDeclaredType(Object value) {
+    return Undeclared.of(value).isPresent();
+  }
+
   private Repertoire allowed() {
     return Repertoire.FULL.in(log.logFormat());
   }

@@ -21,6 +21,7 @@ import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -84,7 +85,9 @@ final class JdkValues {
     add(type, null, (out, value) -> out.text(text.apply(value)), in -> {
       String written = in.text();
       try {
-        return parser.apply(written);
+        T value = parser.apply(written);
+        Objects.requireNonNull(text.apply(value)); // a state must be able to store it
+        return value;
       } catch (RuntimeException e) {
         throw new RefusedByApplicationException("the parser", type, e);
       }

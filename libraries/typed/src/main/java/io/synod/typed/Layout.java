@@ -42,6 +42,7 @@ public final class Layout {
     SortedMap<Integer, TypeLayout> all = new TreeMap<>();
     types.numbers().forEach(
         (number, type) -> all.put(number, TypeLayout.of(number, type, types.state(), values)));
+    SealedTypes.withoutNumbers(types).forEach(Warnings::log);
     return new Layout(types.version(), all);
   }
 

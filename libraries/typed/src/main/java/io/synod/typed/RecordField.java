@@ -49,11 +49,16 @@ record RecordField(String name, Method accessor, Field storage, ValueCodec codec
     }
   }
 
-  /** What the record holds; an accessor may return a copy of it. */
+  /** As {@link #stored}, but an accessor may put a default in the place of null. */
   Object held(Object record) {
+    Object value = stored(record);
+    return value == null ? answer(record) : value;
+  }
+
+  /** What the record holds; an accessor may return a copy of it. */
+  Object stored(Object record) {
     try {
-      Object value = storage == null ? null : storage.get(record);
-      return value == null ? answer(record) : value;
+      return storage == null ? answer(record) : storage.get(record);
     } catch (IllegalAccessException e) {
       throw new IllegalArgumentException("cannot read " + name, e);
     }

@@ -7,8 +7,8 @@ enum Repertoire {
   /** None: the cluster is below the level of {@link Feature#ORDINARY_VALUES}. */
   BASIC,
   /**
-   * {@link Undeclared} values. Applications rely on requests without null and without a comparator
-   * of the client's choice: an exception in {@code apply} would stop all replicas.
+   * Most {@link Undeclared} values. Applications rely on requests without null and without a
+   * comparator of the client's choice: an exception in {@code apply} would stop all replicas.
    */
   REQUEST,
   /** Also null and comparators, in what the application itself has made. */

@@ -2,7 +2,9 @@ package io.synod.typed;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -10,14 +12,17 @@ import java.util.stream.Stream;
 final class SealedTypes {
   private final Types<?> types;
   private final Set<Class<?>> seen = new HashSet<>();
+  private final List<String> found = new ArrayList<>();
 
   private SealedTypes(Types<?> types) {
     this.types = types;
   }
 
-  /** Throws an {@link IllegalArgumentException} that names the record and the field. */
-  static void requireNumbers(Types<?> types) {
-    new SealedTypes(types).visit(types.state(), "the state");
+  /** A sentence for each. They are no error, because an application may never store them. */
+  static List<String> withoutNumbers(Types<?> types) {
+    SealedTypes search = new SealedTypes(types);
+    search.visit(types.state(), "the state");
+    return search.found;
   }
 
   private void visit(Type type, String field) {
@@ -39,10 +44,11 @@ final class SealedTypes {
 
   private void visitSubtype(Class<?> subtype, String field) {
     if ((subtype.isRecord() || subtype.isEnum()) && !types.numbers().containsValue(subtype)) {
-      throw new IllegalArgumentException(field + " can hold a " + subtype.getName() + ", which has"
-          + " no number: add it to Types. For a cluster that exists, also mark it with @Since("
+      found.add(field + " can hold a " + subtype.getName() + ", which has no number, so snapshots"
+          + " would fail: add it to Types. For a cluster that exists, also mark it with @Since("
           + (types.version() + 1) + "), and raise the version");
+    } else {
+      visit(subtype, field);
     }
-    visit(subtype, field);
   }
 }

@@ -121,7 +121,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   Object valueOf(RecordField field, Object record) {
-    return field.held(record);
+    return allowed() == Repertoire.FULL ? field.stored(record) : field.held(record);
   }
 
   @Override
@@ -187,6 +187,9 @@ class SnapshotEncoder extends Encoder {
 
   /** An immutable collection becomes a modifiable one of its own, as in a command. */
   private void container(Object value, Container declared, Runnable content) {
+    if (Wrappers.isBuilt(value)) { // at a lower level, tables must store it as other releases do
+      needs(Repertoire.FULL, () -> where + " has a " + value.getClass().getName());
+    }
     boolean immutable = Wrappers.isImmutable(value);
     Container kind = immutable ? Container.ofImmutable(value, declared)
         : Container.of(value).orElseThrow(() -> refusal("has the class "

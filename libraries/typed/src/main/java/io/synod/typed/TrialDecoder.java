@@ -45,7 +45,7 @@ class TrialDecoder extends SnapshotDecoder {
 
   @Override
   void created(Object record, RecordField field, Object given) {
-    Object held = field.held(record);
+    Object held = given == null ? field.stored(record) : field.held(record);
     if (!Objects.equals(given, held)
         && !Arrays.equals(canonical(field, given), canonical(field, held))) {
       throw new IllegalArgumentException("the constructor changes " + field.name()

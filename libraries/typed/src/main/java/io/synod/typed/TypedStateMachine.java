@@ -104,7 +104,6 @@ public final class TypedStateMachine<S> implements StateMachine {
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
     this.snapshots = new SnapshotFormat(types);
-    SealedTypes.requireNumbers(types);
     this.now = InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.origin = new InitialState(types, layout, now.state());
     this.tables = new Tables(types, now.state(), disk, entries);
@@ -416,7 +415,8 @@ public final class TypedStateMachine<S> implements StateMachine {
       return result(decoded, Whereabouts.of(context, access));
     }
     Supplier<byte[]> answer =
-        () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())));
+        () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())),
+            Repertoire.FULL); // nobody stores an answer
     return now.state() instanceof Leases.In ? ContextUse.marking(answer) : answer.get();
   }
 
@@ -482,7 +482,11 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] result(Object request, Object result) {
-    return types.use(codec -> codec.encodeResult(request, result, now.version(), repertoire));
+    return result(request, result, repertoire);
+  }
+
+  private byte[] result(Object request, Object result, Repertoire allowed) {
+    return types.use(codec -> codec.encodeResult(request, result, now.version(), allowed));
   }
 
   private static byte[] bytes(ByteBuffer buffer) {

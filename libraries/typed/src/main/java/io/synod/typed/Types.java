@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * {@code Optional}, {@code List}, {@code Set}, {@code SortedSet}, {@code Map}, {@code SortedMap}
  * and {@code Deque} of all these. A field of the state can also be a {@link Table}.
  *
- * <p>From level 5 of the cluster on, the state, results and events may contain null. Commands and
- * queries never do, so that no client can make {@code apply} throw with one.
+ * <p>From level 5 of the cluster on, records and collections inside the state, results and events
+ * may contain null. Commands and queries never do, so that no client can make {@code apply} throw.
  *
  * @param <S> the state
  */

@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.util.Collection;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 record Undeclared(int position, Object value) {
   /** The first that fits counts. Positions are stored, so new types go into {@link JdkValues}. */
   private static final List<Class<?>> TYPES = Stream.concat(
-      Stream.<Class<?>>of(Optional.class, List.class, SortedSet.class, Set.class, Queue.class,
-          Collection.class, SortedMap.class, Map.class),
+      Stream.<Class<?>>of(Optional.class, LinkedList.class, List.class, SortedSet.class, Set.class,
+          Queue.class, Collection.class, SortedMap.class, Map.class),
       ValueCodecs.OF_JDK.keySet().stream()).toList();
 
   /** Whether a field of that type can hold such a value. */
@@ -33,19 +34,28 @@ record Undeclared(int position, Object value) {
         .mapToObj(i -> new Undeclared(i, value)).findFirst();
   }
 
+  /** In any application, a client could send a set whose hashes collide, and stall the node. */
+  static Repertoire neededFor(int position) {
+    Class<?> type = TYPES.get(position);
+    return type == Set.class || type == Map.class ? Repertoire.FULL : Repertoire.REQUEST;
+  }
+
   /** Writes this record, and reads its value. */
   static ValueCodec codec(ValueCodecs values) {
-    List<ValueCodec> codecs = TYPES.stream().map(values::of).toList();
+    // A linked list may be meant as a List or as a Deque.
+    List<ValueCodec> codecs = TYPES.stream().map(type -> type == LinkedList.class
+        ? ValueCodecs.collection(values.of(Object.class), Container.LINKED_LIST) : values.of(type))
+        .toList();
     return new ValueCodec("Object", (out, record) -> {
       Undeclared undeclared = (Undeclared) record;
       out.writeByte(undeclared.position);
       codecs.get(undeclared.position).write(out, undeclared.value);
     }, in -> {
-      in.needs(Repertoire.REQUEST);
       int position = in.readByteUnsigned();
       if (position >= codecs.size()) {
         throw new KryoException("a value of the kind " + position);
       }
+      in.needs(neededFor(position));
       return codecs.get(position).read(in);
     }, null);
   }

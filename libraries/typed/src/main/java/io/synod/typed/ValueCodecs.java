@@ -156,13 +156,17 @@ final class ValueCodecs {
     } else if (raw.isAnnotationPresent(Extension.class)) {
       return numbered(raw.getSimpleName(), raw);
     }
+    if (raw.isRecord() && type instanceof ParameterizedType generic) {
+      // A generic field must not come back as another class than its argument names.
+      Stream.of(generic.getActualTypeArguments()).map(ValueCodecs::raw)
+          .filter(ValueCodecs::isContainer).forEach(this::of);
+    }
     boolean open = raw.isInterface() || raw == Object.class;
     List<String> numbers = numbered.entrySet().stream()
         .filter(one -> open ? raw.isAssignableFrom(one.getValue()) : raw == one.getValue())
         .map(one -> one.getKey().toString()).toList();
     if (numbers.isEmpty()) {
-      throw new IllegalArgumentException(Map.class.isAssignableFrom(raw)
-          || Collection.class.isAssignableFrom(raw)
+      throw new IllegalArgumentException(isContainer(raw)
           ? raw.getSimpleName() + " has no order that is equal at all replicas, or is unknown: use"
               + " TreeMap, TreeSet, ArrayList or ArrayDeque"
           : withoutNumber(raw));
@@ -173,6 +177,10 @@ final class ValueCodecs {
     return numbered(scalars.keySet().stream().filter(raw::isAssignableFrom)
         .map(one -> one.getSimpleName() + "|").collect(Collectors.joining())
         + "{" + String.join(",", numbers) + "}", raw);
+  }
+
+  private static boolean isContainer(Class<?> type) {
+    return Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
   }
 
   /** Says what to do about a type that cannot be written. */
@@ -206,7 +214,7 @@ final class ValueCodecs {
     }, in -> in.readBoolean() ? Optional.of(element.read(in)) : Optional.empty(), Optional::empty);
   }
 
-  private static ValueCodec collection(ValueCodec element, Container declared) {
+  static ValueCodec collection(ValueCodec element, Container declared) {
     return new ValueCodec(declared.behaviour() + "<" + element.name() + ">",
         (out, value) -> out.collection((Collection<?>) value, declared, element),
         in -> in.collection(declared, element), declared::create);

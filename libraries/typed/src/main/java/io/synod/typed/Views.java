@@ -3,16 +3,17 @@ package io.synod.typed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -36,12 +37,14 @@ final class Views {
     if (candidates.isEmpty()) {
       return Optional.empty();
     }
-    Map<Object, Object> keySets = new IdentityHashMap<>();
+    List<SortedSet<?>> sorted = mutable.stream().filter(SortedSet.class::isInstance)
+        .<SortedSet<?>>map(SortedSet.class::cast).toList();
+    IdentityHashMap<Object, Object> keySets = new IdentityHashMap<>();
     return candidates.stream()
         .filter(one -> one.set instanceof ConcurrentHashMap.KeySetView<?, ?> keys
             ? mutable.contains(keys.getMap())
                 || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys
-            : isRange(one.set) && mutable.stream().anyMatch(other -> mayShow(one.set, other)))
+            : isRange(one.set) && showsAny(one.set, sorted))
         .findFirst().or(() -> ofEnumSet(mutable)).map(Candidate::where);
   }
 
@@ -54,9 +57,21 @@ final class Views {
         && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
   }
 
-  private static boolean mayShow(Set<?> range, Object other) {
-    return other != range && other.getClass() == range.getClass() && other instanceof Set<?> set
-        && (isRange(set) || new HashSet<>(set).containsAll(range));
+  /** Empties the range for a moment. An empty one cannot be tried, and may show any whole set. */
+  private static <E> boolean showsAny(Set<E> range, List<SortedSet<?>> all) {
+    if (range.isEmpty()) {
+      return all.stream().anyMatch(set -> set.getClass() == range.getClass() && !isRange(set));
+    }
+    LongSupplier ofOthers =
+        () -> all.stream().filter(set -> set != range).mapToLong(Set::size).sum();
+    long before = ofOthers.getAsLong();
+    List<E> elements = new ArrayList<>(range);
+    range.clear();
+    try {
+      return ofOthers.getAsLong() != before;
+    } finally {
+      range.addAll(elements);
+    }
   }
 
   /** Nothing shows which EnumSet a wrapper has. So this inverts them all for a moment. */

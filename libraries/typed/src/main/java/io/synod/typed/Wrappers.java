@@ -19,8 +19,9 @@ final class Wrappers {
       named(JDK + "Unmodifiable", JDK + "Synchronized", JDK + "Checked");
   private static final ClassValue<Boolean> IMMUTABLE = named(
       "java.util.ImmutableCollections$", JDK + "Empty", JDK + "Singleton", JDK + "CopiesList",
-      "com.google.common.collect.Immutable", "kotlin.collections.Empty",
-      KOTLIN + "ListBuilder", KOTLIN + "SetBuilder", KOTLIN + "MapBuilder");
+      "com.google.common.collect.Immutable", "kotlin.collections.Empty");
+  private static final ClassValue<Boolean> BUILT =
+      named(KOTLIN + "ListBuilder", KOTLIN + "SetBuilder", KOTLIN + "MapBuilder");
   private static final ClassValue<Boolean> RANDOM =
       named("java.util.ImmutableCollections$Set", "java.util.ImmutableCollections$Map");
 
@@ -40,7 +41,11 @@ final class Wrappers {
 
   /** For a result of {@link #unwrap}. */
   static boolean isImmutable(Object value) {
-    return IMMUTABLE.get(value.getClass()) || WRAPPER.get(value.getClass());
+    return IMMUTABLE.get(value.getClass()) || isWrapper(value) || isBuilt(value);
+  }
+
+  static boolean isBuilt(Object value) {
+    return BUILT.get(value.getClass());
   }
 
   static boolean isWrapper(Object value) {

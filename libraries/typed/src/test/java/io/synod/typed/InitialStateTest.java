@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,14 @@ class InitialStateTest {
     assertThat(other.state()).hasToString("Teams[all=[[y, x]], rows={b=2, a=1}]");
   }
 
+  @Test
+  void anotherComparatorIsAnotherState() {
+    byte[] reversed =
+        teams(new TreeSet<>(Comparator.reverseOrder()), ROWS).describeOrigin().orElseThrow();
+    assertThatThrownBy(() -> teams(new TreeSet<>(), ROWS).acceptOrigin(reversed))
+        .hasMessageContaining("Teams.all");
+  }
+
   sealed interface Pet {}
 
   record Cat() implements Pet {}
@@ -81,10 +91,9 @@ class InitialStateTest {
   record Home(List<Pet> pets) {}
 
   @Test
-  void aSealedSubtypeWithoutANumberIsRefusedAtTheStart() {
-    assertThatThrownBy(() ->
-        new TypedStateMachine<>(Types.of(1, Home.class).add(2, Cat.class), new Home(List.of())))
-        .hasMessageContainingAll("Home.pets", Dog.class.getName());
+  void aSealedSubtypeWithoutANumberIsNamed() {
+    assertThat(SealedTypes.withoutNumbers(Types.of(1, Home.class).add(2, Cat.class)))
+        .singleElement().asString().contains("Home.pets", Dog.class.getName());
   }
 
   @Test

@@ -62,7 +62,14 @@ class RestoredStateTest {
     }
   }
 
-  record Box<T>(T content, String label) {}
+  record Box<T>(T content, String label) {
+    @Override
+    public String label() {
+      return label == null ? "none" : label;
+    }
+  }
+
+  record Palette(Box<EnumSet<Colour>> box) {}
 
   record Shelf(List<Box<Object>> boxes, Table<Integer, Box<String>> table) {}
 
@@ -168,6 +175,13 @@ class RestoredStateTest {
     Replica<Shelf> saved = holding(Feature.HIGHEST_LEVEL, CollectionsKt.build(list),
         MapsKt.build(MapsKt.createMapBuilder()));
     assertThat(restored(saved).machine().state().boxes).isEqualTo(saved.machine().state().boxes);
+    assertThatThrownBy(holding(4, list)::snapshot).hasMessageContaining("needs level 5");
+  }
+
+  @Test
+  void aGenericFieldThatWouldComeBackAsAnotherClassIsRefusedAtTheStart() {
+    assertThatThrownBy(() -> Layout.of(TYPES.add(9, Palette.class)))
+        .hasMessageContainingAll("Palette.box", "EnumSet");
   }
 
   static Stream<Arguments> views() {
@@ -189,8 +203,8 @@ class RestoredStateTest {
     assertThatThrownBy(holding(Feature.HIGHEST_LEVEL, whole, view)::snapshot)
         .hasMessageContaining("Box.content is a view");
     assertThat(whole).hasToString(before);
-    assertThat(holding(Feature.HIGHEST_LEVEL, view, EnumSet.of(Colour.RED)).snapshot())
-        .isNotEmpty();
+    assertThat(holding(Feature.HIGHEST_LEVEL, view, EnumSet.of(Colour.RED),
+        new TreeSet<>(List.of("a", "c"))).snapshot()).isNotEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.synod.api.replication.Outcome;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.MonthDay;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,7 @@ class ValueTypesTest {
         Period.of(1, -2, 3), PARIS, TWICE.atZone(PARIS).withLaterOffsetAtOverlap(),
         URI.create("urn:a"), Locale.CANADA_FRENCH, Currency.getInstance("EUR"),
         BigInteger.TEN.pow(20).negate(), OptionalInt.of(1), OptionalLong.empty(),
-        OptionalDouble.of(0.5), STAMP, Optional.of(Map.of("a", Set.of(1))));
+        OptionalDouble.of(0.5), STAMP, Optional.of(new TreeMap<>(Map.of("a", List.of(1)))));
   }
 
   @ParameterizedTest
@@ -90,7 +92,7 @@ class ValueTypesTest {
   void theBytesStayTheSame() {
     CRC32C sum = new CRC32C();
     sum.update(TYPES.encode(new Echo(values())));
-    assertThat(sum.getValue()).isEqualTo(842_159_638L);
+    assertThat(sum.getValue()).isEqualTo(1_888_730_849L);
   }
 
   @Test
@@ -115,6 +117,21 @@ class ValueTypesTest {
       outcomes.add(replica.apply(replica.machine().admit(damaged)).getClass());
     }
     assertThat(outcomes).containsOnly(Outcome.Applied.class, Outcome.Rejected.class);
+  }
+
+  @Test
+  void noClientCanSendAHashTableInAGenericField() {
+    byte[] forged = TYPES.use(codec -> codec.encode(new Echo(Set.of(1)), 1, Repertoire.FULL));
+    assertThat(replica.apply(forged)).isInstanceOf(Outcome.Rejected.class);
+  }
+
+  @Test
+  void noClientCanSendALocaleThatCannotBeStored() {
+    String sound = new String(TYPES.encode(new Echo(Locale.forLanguageTag("no-NO-x-abcdefgh-ny"))),
+        StandardCharsets.ISO_8859_1);
+    assertThat(replica.apply(
+        sound.replace("abcdefgh-ny", "lvariant-NY").getBytes(StandardCharsets.ISO_8859_1)))
+        .isInstanceOf(Outcome.Rejected.class);
   }
 
   @Test

@@ -307,6 +307,11 @@ public final class SnapshotPolicy {
     if (running && seconds >= LONG_SECONDS) {
       return Optional.of("a snapshot has been in progress for " + seconds + " s; the log is kept");
     }
+    return lastFailure();
+  }
+
+  /** Empty unless the last snapshot has failed. */
+  public Optional<String> lastFailure() {
     return failures == 0 ? Optional.empty() : Optional.of(
         "the last snapshot failed (" + failures + " in a row): " + failure + "; the log is kept");
   }

@@ -79,7 +79,9 @@
         : 'All ' + members.length + ' members work';
     byId('health').textContent = text.replace(/^the /, 'The ');
     byId('health').className = kind;
-    byId('advice').textContent = [problem, state.status.warning,
+    const {warning, snapshotProblem} = state.status;
+    byId('advice').textContent = [problem, warning,
+      warning?.includes(snapshotProblem) ? null : snapshotProblem,
       state.members.change && 'Change of members: ' + state.members.change,
       ...problem ? [] : sick.map(verdict => verdict.todo)].filter(Boolean).join(' ');
     document.title = (kind === 'good' ? '' : '● ') + text;

@@ -161,7 +161,7 @@ final class LogNode implements NodeKind<Node> {
   private void addWarnings(Concerns concerns) {
     SwapWarnings.of(config.settings())
         .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
-    new HiddenMethods(environment.machine()).warning()
+    new HiddenMethods(environment.givenMachine()).warning()
         .ifPresent(text -> concerns.warning(() -> Optional.of(text), "", 0));
     concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
     // For the status only: its source logs it.

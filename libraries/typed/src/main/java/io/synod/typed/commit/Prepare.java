@@ -13,9 +13,7 @@ import io.synod.typed.Keys;
 import io.synod.typed.Warnings;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -90,9 +88,7 @@ record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<
 
   private Vote prepareOne(Object state, Execution execution) {
     Object value = forAnyState(part).prepare(state, execution.context());
-    boolean needsDeclaredType = value instanceof Collection<?> || value instanceof Map<?, ?>
-        || value instanceof Optional<?>;
-    return needsDeclaredType && Ledger.isExtended(execution.log())
+    return Execution.needsDeclaredType(value) && Ledger.isExtended(execution.log())
         ? Vote.yes(List.of(execution.encodeResult(part, value)))
         : new Vote(Phase.PREPARED, Optional.ofNullable(value), "", List.of());
   }

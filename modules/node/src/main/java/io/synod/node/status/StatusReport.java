@@ -97,7 +97,7 @@ public final class StatusReport {
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
         machine.waiting(), problem.map(Problem::text), problem.filter(Problem::isLocal).isPresent(),
-        Stream.of(diagnosis.warning(), policy.problem()).flatMap(Optional::stream)
+        Stream.of(diagnosis.warning(), policy.lastFailure()).flatMap(Optional::stream)
             .reduce((one, next) -> one + ". " + next),
         machine.format(), cluster());
   }
