@@ -1,5 +1,6 @@
 package io.synod.server;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
@@ -12,6 +13,7 @@ import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.HostedGroups;
@@ -60,6 +62,12 @@ public class FakeHost implements ServerHost {
   private <T> CompletionStage<T> answer(T value) {
     return failure.map(CompletableFuture::<T>failedFuture)
         .orElse(CompletableFuture.completedFuture(value));
+  }
+
+  @Override
+  public CompletionStage<UpgradeStatus> upgradeStatus() {
+    return CompletableFuture.completedFuture(
+        new UpgradeStatus(Feature.HIGHEST_LEVEL, Feature.HIGHEST_LEVEL, List.of()));
   }
 
   @Override

@@ -16,10 +16,16 @@ final class InitialEncoder extends Encoder {
     this.kryo = kryo;
   }
 
-  /** Its collections can be changed. */
-  static ReplicatedState copy(Types<?> types, ReplicatedState state) {
-    return types.use(codec -> codec.decode(ReplicatedState.class,
-        Codec.encode(state, new InitialEncoder(codec.forState())), 1, Repertoire.FULL));
+  /** A state whose collections can be changed, and what a snapshot of it needs. */
+  record Copy(ReplicatedState state, Repertoire needs) {}
+
+  static Copy copy(Types<?> types, ReplicatedState state) {
+    return types.use(codec -> {
+      InitialEncoder out = new InitialEncoder(codec.forState());
+      byte[] bytes = Codec.encode(state, out);
+      return new Copy(codec.decode(ReplicatedState.class, bytes, 1, Repertoire.FULL),
+          out.used() == Repertoire.BASIC ? Repertoire.BASIC : Repertoire.FULL);
+    });
   }
 
   @Override

@@ -77,8 +77,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   private RecordsSignal records = new RecordsSignal();
   private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
-  /** What the level of the log allows, as far as the node or a snapshot has shown it. */
-  private Repertoire repertoire = Repertoire.BASIC;
+  /** For snapshots: that of the last applied command, so that all replicas write equal bytes. */
+  private Repertoire repertoire;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
@@ -104,7 +104,10 @@ public final class TypedStateMachine<S> implements StateMachine {
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
     this.snapshots = new SnapshotFormat(types);
-    this.now = InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
+    InitialEncoder.Copy copy =
+        InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
+    this.now = copy.state();
+    this.repertoire = copy.needs();
     this.origin = new InitialState(types, layout, now.state());
     this.tables = new Tables(types, now.state(), disk, entries);
     this.guards = new Guards(types, now);
@@ -145,7 +148,16 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
-    repertoire = Repertoire.FULL.in(context.logFormat());
+    byte[] result = applyOrReject(context, command);
+    repertoire = allowedIn(context);
+    return result;
+  }
+
+  private static Repertoire allowedIn(Context log) {
+    return Repertoire.FULL.in(log.logFormat());
+  }
+
+  private byte[] applyOrReject(Context context, ByteBuffer command) {
     agreement.ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
     Object decoded = decode(bytes(command), context.logFormat());
@@ -153,7 +165,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       return applyOrdinary(command(decoded), context);
     } else if (decoded instanceof Announcement announcement) {
       announce(announcement, context.logFormat());
-      return result(announcement, now.version());
+      return result(announcement, now.version(), Repertoire.BASIC);
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
@@ -178,21 +190,21 @@ public final class TypedStateMachine<S> implements StateMachine {
   private byte[] applyOrdinary(Command<S, ?> command, Context log) {
     guards.check(command, log);
     ReplicatedState next = now.applied(log.tokenFloor());
-    Object result = tables.change(Tables.Access.WRITE, repertoire,
+    Object result = tables.change(Tables.Access.WRITE, allowedIn(log),
         () -> command.apply(state(), next.context(log.timeMillis())));
     now = next;
-    return result(command, emit(command, result, log));
+    return result(command, emit(command, result, log), allowedIn(log));
   }
 
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
     Execution execution = new Execution(types, tables, now, context);
-    Object result =
-        tables.change(access(content, context), repertoire, () -> apply(content, execution));
+    Object result = tables.change(
+        access(content, context), allowedIn(context), () -> apply(content, execution));
     if (whole instanceof Wrapping<?>) {
       apply(whole, execution);
     }
     now = execution.after();
-    return result(content, emit(content, result, context));
+    return result(content, emit(content, result, context), allowedIn(context));
   }
 
   private static Tables.Access access(Command<?, ?> command, Context log) {
@@ -273,7 +285,6 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (now.state() instanceof Transactions.In state) {
       records.lookAt(state);
     }
-    repertoire = Repertoire.FULL.in(cluster.logFormat());
     besideOlderSynod = !cluster.takesNotes();
     return besideOlderSynod ? Optional.empty()
         : release.dueNote(now, cluster).or(() -> dueNote(cluster))
@@ -412,7 +423,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (obstacle.isPresent()) {
       return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
     } else if (decoded instanceof AskWhereabouts) {
-      return result(decoded, Whereabouts.of(context, access));
+      return result(decoded, Whereabouts.of(context, access), Repertoire.BASIC);
     }
     Supplier<byte[]> answer =
         () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())),
@@ -479,10 +490,6 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new IOException("cannot read the snapshot: " + e.getMessage()
           + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);
     }
-  }
-
-  private byte[] result(Object request, Object result) {
-    return result(request, result, repertoire);
   }
 
   private byte[] result(Object request, Object result, Repertoire allowed) {
