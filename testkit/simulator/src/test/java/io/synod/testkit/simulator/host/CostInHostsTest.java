@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What commands and restarts cost in all hosts together, with the periodic tasks. */
 @Tag("simulation")
 class CostInHostsTest {
+  private static final int SEEDS = 3;
+
   private final Counts counts = new Counts();
   private final Random random = new Random(1);
   private long sent;
@@ -37,22 +39,32 @@ class CostInHostsTest {
   @ParameterizedTest
   @CsvSource({"multi-paxos, 3", "cheap-paxos, 2", "vertical-paxos, 2"})
   void commandCostsOnlyItsVotes(String variant, int acceptors) {
-    ScriptedHosts hosts = new ScriptedHosts(variant, counts);
+    double messages = 0;
+    double records = 0;
+    double syncs = 0;
+    // The cost of a single run depends on its drawn delays.
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      double commands = submitForTenSeconds(new ScriptedHosts(variant, counts, seed));
+      assertThat(commands).isGreaterThan(1_000);
+      messages += counts.messages / commands / (2 * (acceptors - 1));
+      records += counts.records / commands / acceptors;
+      syncs += counts.syncs / commands / acceptors;
+    }
+    assertThat(List.of(messages, records, syncs))
+        .as("messages, records and fsyncs, as multiples of the least")
+        .allSatisfy(sum -> assertThat(sum / SEEDS).isBetween(0.99, 1.1));
+  }
+
+  private long submitForTenSeconds(ScriptedHosts hosts) {
     hosts.create();
     hosts.clients().finish();
     hosts.run(3);
     counts.clear();
-
+    sent = 0;
     RunningReplica leader = hosts.replica(0);
     leader.post(replica -> submit(hosts, leader, replica));
     hosts.run(10);
-
-    double commands = sent;
-    assertThat(commands).isGreaterThan(1_000);
-    assertThat(List.of(counts.messages / commands / (2 * (acceptors - 1)),
-        counts.records / commands / acceptors, counts.syncs / commands / acceptors))
-        .as("messages, records and fsyncs, as multiples of the least")
-        .allSatisfy(cost -> assertThat(cost).isBetween(0.99, 1.1));
+    return sent;
   }
 
   @ParameterizedTest

@@ -47,8 +47,17 @@ final class ScriptedHosts implements NodeWatcher {
   }
 
   ScriptedHosts(List<Variant> variants, Alteration alteration, int founders, int seconds) {
+    this(variants, alteration, founders, seconds, 1);
+  }
+
+  ScriptedHosts(String variant, Alteration alteration, long seed) {
+    this(HostSimulations.variants(List.of(variant)), alteration, FOUNDERS, 2, seed);
+  }
+
+  private ScriptedHosts(
+      List<Variant> variants, Alteration alteration, int founders, int seconds, long seed) {
     HostOptions options = new HostOptions(HOSTS, 1, variants, alteration, Optional.of(log::add));
-    world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)
+    world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(seed)
         .changeVariant(options.variants().size() > 1)), options, Settings.DEFAULTS, founders,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
     operator = new HostOperator(world);
