@@ -3,6 +3,7 @@ package io.synod.tools.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupStatus;
@@ -11,6 +12,7 @@ import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.UpgradeStatus;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
@@ -72,6 +74,8 @@ class HostDashboardTest {
         (self, method, arguments) -> switch (method.getName()) {
           case "name" -> host(0);
           case "resources" -> new NodeResources() {};
+          case "upgradeStatus" -> CompletableFuture.completedFuture(
+              new UpgradeStatus(Feature.HIGHEST_LEVEL, Feature.HIGHEST_LEVEL, List.of()));
           default -> CompletableFuture.completedFuture(overview);
         });
     return new AdminServer(host, new ServerMetrics(),
