@@ -2,13 +2,16 @@ package io.synod.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.HostEntry;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** The orders that other hosts send to the master, and its snapshots. */
 class DirectoryFuzzTest {
+  private static final At LOG = new At(new InstanceId(1), 0, Feature.HIGHEST_LEVEL);
   private static final List<NodeId> HOSTS = List.of(NodeId.of("h1"));
   private static final GroupId GROUP = new GroupId("g", 8);
   private static final ResolvedVariant VARIANT = new ResolvedVariant("v", "all",
@@ -54,9 +58,12 @@ class DirectoryFuzzTest {
       new Order.Define(new TreeMap<>(Map.of("k", "v"))),
       new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
 
+  private record At(InstanceId instance, long timeMillis, int logFormat)
+      implements StateMachine.Context {}
+
   private static Directory after(int orders) {
     Directory directory = new Directory(version -> {});
-    ORDERS.subList(0, orders).forEach(order -> directory.apply(null, ByteBuffer.wrap(order)));
+    ORDERS.subList(0, orders).forEach(order -> directory.apply(LOG, ByteBuffer.wrap(order)));
     return directory;
   }
 
@@ -65,7 +72,7 @@ class DirectoryFuzzTest {
     new Fuzz(1, ORDERS).check(5_000, bytes -> {
       Directory directory = after(2);
       directory.query(ByteBuffer.wrap(bytes));
-      directory.apply(null, ByteBuffer.wrap(bytes));
+      directory.apply(LOG, ByteBuffer.wrap(bytes));
     }, CommandRejectedException.class);
   }
 
