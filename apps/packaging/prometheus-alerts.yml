@@ -71,6 +71,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left"
+      - alert: SynodReplicasDiffer
+        expr: synod_divergence > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has found replicas with different results or states"
       - alert: SynodSnapshotMissing
         expr: synod_snapshot_problem == 1
         for: 10m

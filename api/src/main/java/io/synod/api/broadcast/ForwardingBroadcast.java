@@ -100,6 +100,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public boolean continueFromSnapshotOf(Optional<NodeId> source) {
+    return inner.continueFromSnapshotOf(source);
+  }
+
+  @Override
   public void onDecisions(NodeId from, Ballot ballot, InstanceId decided) {
     inner.onDecisions(from, ballot, decided);
   }

@@ -83,6 +83,16 @@ public interface TotalOrderBroadcast {
   /** The snapshot of {@link BroadcastEvent.SnapshotInstalled} is restored. */
   void snapshotRestored();
 
+  /**
+   * Learns no decision until it has installed a later snapshot of that peer, for which it asks with
+   * {@link BroadcastMessage.FetchSnapshot}. Empty gives that up. Only while another node leads.
+   *
+   * @return false if that is not possible now; always, by default
+   */
+  default boolean continueFromSnapshotOf(Optional<NodeId> source) {
+    return false;
+  }
+
   /** The election reports that this node leads from now on, or no longer. */
   void lead(boolean leading);
 

@@ -51,8 +51,8 @@ public enum Feature {
       "null, comparators, and collections or dates in the fields of generic records"),
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
   FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent"),
-  RESULT_COMPARISON(5, Place.MESSAGES,
-      "the comparison of results, and the rebuilding of a replica");
+  RESULT_COMPARISON(5, Place.LOG, "the comparison of the replicas' results"),
+  REBUILDS(5, Place.MESSAGES, "requests for a snapshot that replaces the state of a replica");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;

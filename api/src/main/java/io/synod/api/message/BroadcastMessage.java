@@ -62,6 +62,9 @@ public sealed interface BroadcastMessage extends Message {
    */
   record SnapshotOffer(Ballot ballot, InstanceId last, long length) implements BroadcastMessage {}
 
+  /** Asks for the offer of a snapshot beyond that instance, in the place of any decisions. */
+  record FetchSnapshot(InstanceId after) implements BroadcastMessage {}
+
   /**
    * Asks for a part of the snapshot up to {@code last}; may be repeated, and resumed at any offset.
    */

@@ -111,6 +111,35 @@ public sealed interface ReplicationMessage extends Message {
   /** An operator asks the leader to raise the log to this level. */
   record RaiseLevel(int level) implements ReplicationMessage {}
 
+  /** Messages that compare the results of commands. Later releases may add kinds. */
+  @MayGrow
+  sealed interface ResultsMessage extends ReplicationMessage {}
+
+  /**
+   * The sum of the hashes of all results, rejections and events in these instances.
+   *
+   * @param run a random number for each start of the sender, because a replay may give others
+   */
+  record ResultSum(long run, InstanceId after, InstanceId upTo, long sum)
+      implements ResultsMessage {}
+
+  /** Results in these instances differ: asks for their hashes. */
+  record RequestResults(InstanceId after, InstanceId upTo) implements ResultsMessage {}
+
+  /** The first instances after {@code after} that have results. The sender has no earlier ones. */
+  record ResultList(InstanceId after, List<Hashes> instances) implements ResultsMessage {
+    /** Copies the list. */
+    public ResultList {
+      instances = List.copyOf(instances);
+    }
+
+    /** The hash of one instance, and two bytes of that of each of its first entries. */
+    public record Hashes(InstanceId instance, long sum, byte[] entries) {}
+  }
+
+  /** The snapshot for a {@code FetchSnapshot} is being taken, unless there is a {@code refusal}. */
+  record SnapshotPending(String refusal) implements ReplicationMessage {}
+
   /** Asks a replica for the hash that an entry of that instance has made it compute. */
   record RequestStateHash(InstanceId instance) implements ReplicationMessage {}
 

@@ -4,6 +4,7 @@ import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -118,10 +119,31 @@ public interface Node extends ClusterAccess, AutoCloseable {
    * Takes a snapshot and opens it, to copy it to another place. It contains every command that was
    * acknowledged before this call. {@code BackupRestorer} creates a new cluster from the bytes of
    * the stream. The caller reads the stream in any thread, and closes it. The stage fails if no
-   * quorum answers.
+   * quorum answers, or if a majority has another state ({@link Divergence#OWN_STATE}).
    */
   default CompletionStage<InputStream> backup() {
     throw missing("backup");
+  }
+
+  /** As {@link #backup}, but also of a state that differs from that of a majority. */
+  default CompletionStage<InputStream> forceBackup() {
+    return backup();
+  }
+
+  /**
+   * Discards the state of this replica, and replaces it by a new snapshot of that one. In a host,
+   * {@code source} may be the name of that replica's host. Any thread; does not block.
+   *
+   * <p>This node keeps its votes and goes on voting. But it hands over the leadership, and applies
+   * nothing until the copy is complete, so requests at this node wait or time out.
+   *
+   * <p>The stage has the last instance of the snapshot, when that is durable and restored. It fails
+   * with an {@link IllegalStateException} if the source is no other replica, does not answer, has
+   * an earlier release, differs from a majority or cannot take a snapshot, or if no other node can
+   * lead. This replica then goes on with the state that it had.
+   */
+  default CompletionStage<InstanceId> rebuildFrom(NodeId source) {
+    return CompletableFuture.failedStage(missing("rebuildFrom"));
   }
 
   /**

@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param logFormat the format of the log, which is the {@linkplain UpgradeStatus level} of the
  *     cluster; an auxiliary has no log, and does not know it
  * @param clusterId equal at all nodes of a cluster; {@link ClusterId#NONE} until the node knows it
+ * @param divergence whether the replicas differ; the warning then says where
  */
 @MayGrow
 public record NodeStatus(
@@ -41,7 +42,20 @@ public record NodeStatus(
     boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
     InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
     Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
-    boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId) {
+    boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId,
+    Divergence divergence) {
+  /** The status of a node that knows of no divergence. */
+  public NodeStatus(
+      NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,
+      boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
+      InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
+      Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
+      boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId) {
+    this(node, incarnation, epoch, leader, leading, voting, promised, era, configuration, decided,
+        applied, commands, firstIndex, snapshot, snapshotProblem, pendingCommands, problem,
+        localProblem, warning, logFormat, clusterId, Divergence.NONE);
+  }
+
   /** The status of a node that does not know the id of its cluster. */
   public NodeStatus(
       NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,

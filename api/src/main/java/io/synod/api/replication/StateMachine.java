@@ -338,8 +338,10 @@ public interface StateMachine {
   /**
    * A consistent view of the current state, for the check that all replicas have the same state
    * ({@code synod verify}); empty if this state machine provides none. All replicas call it at the
-   * same position of the log. It must change nothing. A view for a snapshot may be in use at the
-   * same time. If the method throws, this replica is not compared, and nothing else is affected.
+   * same position of the log, by default regularly while commands arrive; a node may also call it
+   * only to see whether there is a view. It must change nothing. A view for a snapshot may be in
+   * use at the same time. If the method throws, this replica is not compared, and nothing else is
+   * affected.
    */
   default Optional<LogicalState> logicalState(Context context) {
     return Optional.empty();

@@ -17,6 +17,7 @@ import io.synod.server.command.CheckConfigCommand;
 import io.synod.server.command.ConfigCommand;
 import io.synod.server.command.ExplainCommand;
 import io.synod.server.command.LogCommand;
+import io.synod.server.command.RebuildCommand;
 import io.synod.server.command.ServerCommand;
 import io.synod.server.command.SnapshotCommand;
 import io.synod.server.command.StatusCommand;
@@ -57,7 +58,8 @@ public final class Main implements Callable<Integer> {
       ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
       MembersCommand.class, LeaderCommand.class, LimitsCommand.class, UpgradeCommand.class,
       HostsCommand.class, GroupsCommand.class,
-      SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
+      SnapshotCommand.class, VerifyCommand.class, RebuildCommand.class,
+      BackupCommand.class, RestoreCommand.class,
       KeysCommand.class, LogCommand.class, StorageCommand.class);
   private static final String UNEXPECTED = " failed unexpectedly";
 

@@ -3,6 +3,7 @@ package io.synod.codec;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
+import io.synod.api.message.BroadcastMessage.FetchSnapshot;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
@@ -21,9 +22,13 @@ import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
+import io.synod.api.message.ReplicationMessage.RequestResults;
 import io.synod.api.message.ReplicationMessage.RequestStateHash;
 import io.synod.api.message.ReplicationMessage.RequestTime;
+import io.synod.api.message.ReplicationMessage.ResultList;
+import io.synod.api.message.ReplicationMessage.ResultSum;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.message.ReplicationMessage.SnapshotPending;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
@@ -39,6 +44,7 @@ import io.synod.api.message.StoreCheckMessage.RunningSettings;
 import io.synod.api.message.StoreCheckMessage.SettingsEqual;
 import io.synod.api.message.StoreCheckMessage.StartRecorded;
 import io.synod.api.message.StoreCheckMessage.StoreLost;
+import java.util.stream.IntStream;
 
 /** Reads and writes the messages between nodes, except those of the register. */
 final class PeerMessages {
@@ -50,6 +56,7 @@ final class PeerMessages {
     snapshots(registry);
     replication(registry);
     stateHashes(registry);
+    resultHashes(registry);
     admission(registry);
     ReconfigMessages.register(registry);
     AbdMessages.register(registry);
@@ -138,6 +145,10 @@ final class PeerMessages {
           out.era(m.active());
         },
         in -> new NodeProgress(in.instance(), in.instance(), in.incarnation(), in.era()));
+    registry.add(WireIds.FETCH_SNAPSHOT, FetchSnapshot.class,
+        (out, m) -> out.instance(m.after()), in -> new FetchSnapshot(in.instance()));
+    registry.add(WireIds.SNAPSHOT_PENDING, SnapshotPending.class,
+        (out, m) -> out.text(m.refusal()), in -> new SnapshotPending(in.text()));
     registry.add(WireIds.FETCH_DECISIONS, FetchDecisions.class,
         (out, m) -> {
           out.instance(m.from());
@@ -230,6 +241,35 @@ final class PeerMessages {
           out.any(m.shownMillis());
         },
         in -> new TimeReply(in.any(), in.any(), in.any(), in.any(), in.any()));
+  }
+
+  private static void resultHashes(TypeRegistry registry) {
+    registry.add(WireIds.RESULT_SUM, ResultSum.class,
+        (out, m) -> {
+          out.any(m.run());
+          out.instance(m.after());
+          out.instance(m.upTo());
+          out.any(m.sum());
+        },
+        in -> new ResultSum(in.any(), in.instance(), in.instance(), in.any()));
+    registry.add(WireIds.REQUEST_RESULTS, RequestResults.class,
+        (out, m) -> {
+          out.instance(m.after());
+          out.instance(m.upTo());
+        },
+        in -> new RequestResults(in.instance(), in.instance()));
+    registry.add(WireIds.RESULT_LIST, ResultList.class,
+        (out, m) -> {
+          out.instance(m.after());
+          out.count(m.instances().size());
+          for (ResultList.Hashes one : m.instances()) {
+            out.instance(one.instance());
+            out.any(one.sum());
+            out.bytes(one.entries());
+          }
+        },
+        in -> new ResultList(in.instance(), IntStream.range(0, in.elements(3))
+            .mapToObj(i -> new ResultList.Hashes(in.instance(), in.any(), in.bytes())).toList()));
   }
 
   private static void stateHashes(TypeRegistry registry) {

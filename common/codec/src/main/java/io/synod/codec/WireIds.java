@@ -35,6 +35,8 @@ final class WireIds {
   static final int SNAPSHOT_OFFER = 44;
   static final int FETCH_SNAPSHOT_CHUNK = 45;
   static final int SNAPSHOT_CHUNK = 46;
+  static final int FETCH_SNAPSHOT = 47;
+  static final int SNAPSHOT_PENDING = 48;
 
   // The level of the log: 53 to 55.
   static final int ALLOWED_LEVEL = 53;
@@ -139,9 +141,12 @@ final class WireIds {
   static final int PLUGIN_MESSAGE = 160;
   static final int PLUGIN_RECORD = 161;
 
-  // The comparison of states: 180 and 181.
+  // The comparison of states and results: 180 to 184.
   static final int REQUEST_STATE_HASH = 180;
   static final int STATE_HASH = 181;
+  static final int RESULT_SUM = 182;
+  static final int REQUEST_RESULTS = 183;
+  static final int RESULT_LIST = 184;
 
   static final int RELAYED_ACCEPT = 185;
 

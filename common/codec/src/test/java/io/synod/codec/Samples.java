@@ -13,6 +13,7 @@ import io.synod.api.message.AbdMessage.WriteAck;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
+import io.synod.api.message.BroadcastMessage.FetchSnapshot;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
@@ -66,9 +67,13 @@ import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
+import io.synod.api.message.ReplicationMessage.RequestResults;
 import io.synod.api.message.ReplicationMessage.RequestStateHash;
 import io.synod.api.message.ReplicationMessage.RequestTime;
+import io.synod.api.message.ReplicationMessage.ResultList;
+import io.synod.api.message.ReplicationMessage.ResultSum;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.message.ReplicationMessage.SnapshotPending;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.message.StoreCheckMessage;
@@ -212,7 +217,10 @@ final class Samples {
         new Skip(AT, 17, Skip.SkipStatus.WANTED), new Skip(AT, 0, Skip.SkipStatus.SKIPPED),
         new LinkMessage.Arriving(), new LinkMessage.Receiving(), new LinkMessage.Probe(-8),
         new LinkMessage.Echo(-8), new AwaitForwarded(-8), new ForwardedDecided(-8, AT),
-        new AllowedLevel(4, true), new RaiseLevel(5),
+        new AllowedLevel(4, true), new RaiseLevel(5), new FetchSnapshot(AT),
+        new SnapshotPending("no room"), new ResultSum(-3, AT, AT.next(), -4),
+        new RequestResults(AT, AT.next()),
+        new ResultList(AT, List.of(new ResultList.Hashes(AT.next(), -4, new byte[] {1, 2}))),
         new RequestTime(-8), new TimeReply(-8, 1L << 41, 1L << 40, -1, Long.MAX_VALUE),
         new BallotStarted(HIGHEST, STORE, AT), new ConfigurationActive(new Era(5), configuration()),
         new RequestReconfiguration(-7, new Era(4), configuration()), news(Optional.empty()),

@@ -104,6 +104,8 @@ public final class HostMetrics implements NodeObserver {
         now -> Math.min(1, now.overview().ledBy(now.self())));
     gauge("synod.leader.known", "0 if this host knows a working leader of no group",
         now -> now.knowsLeader() ? 1 : 0);
+    gauge("synod.divergence", NodeMetrics.DIVERGENCE,
+        now -> now.nodes().mapToInt(node -> node.divergence().ordinal()).max().orElse(0));
     gauge("synod.snapshot.problem", "1 if a snapshot that is due does not exist",
         now -> now.nodes().anyMatch(node -> node.snapshotProblem().isPresent()) ? 1 : 0);
     gauge("synod.commands.waiting", "commands submitted here that have no outcome yet",

@@ -31,6 +31,8 @@ import java.util.function.ToDoubleFunction;
  * problem}.
  */
 public final class NodeMetrics implements NodeObserver {
+  static final String DIVERGENCE =
+      "1 if results of replicas differ, 2 if states do, 3 if a majority has another state";
   private static final long TIMEOUT_MILLIS = 100;
   private static final String STAGE = "stage";
   private static final String PEER = "peer";
@@ -102,6 +104,7 @@ public final class NodeMetrics implements NodeObserver {
     gauge("synod.leader.known", "1 if this node knows a leader",
         s -> bit(s.node().leader().isPresent()));
     gauge("synod.voting", "1 if this node has a vote and answers", s -> bit(s.node().voting()));
+    gauge("synod.divergence", DIVERGENCE, s -> s.node().divergence().ordinal());
     gauge("synod.snapshot.problem", "1 if a snapshot that is due does not exist",
         s -> bit(s.node().snapshotProblem().isPresent()));
     gauge("synod.log.decided", "last instance that this node knows as decided",

@@ -55,6 +55,8 @@ final class CatchUpClient {
   private final Set<NodeId> mayAnswer = new TreeSet<>();
   /** The decided prefix at the last tick, if this node was behind. */
   private Optional<InstanceId> stuckAt = Optional.empty();
+  /** The peer whose snapshot must come next, in the place of any decisions. */
+  private Optional<NodeId> onlySource = Optional.empty();
   private Receiving receiving;
   private int triesAtSource;
   private long relayedUntil;
@@ -115,6 +117,22 @@ final class CatchUpClient {
     }
   }
 
+  /** Sets or ends {@link #wantsOnlySnapshot}; false while another snapshot is being copied. */
+  boolean continueFromSnapshotOf(Optional<NodeId> source) {
+    if (source.isPresent() && receiving != null) {
+      return false;
+    }
+    done();
+    onlySource = source;
+    ask(source);
+    return true;
+  }
+
+  /** Whether the learner must take no decision. */
+  boolean wantsOnlySnapshot() {
+    return onlySource.isPresent();
+  }
+
   void onProgress(NodeId from, NodeProgress progress) {
     peers.put(from, progress.decided());
     target = InstanceId.max(target, progress.decided());
@@ -150,14 +168,15 @@ final class CatchUpClient {
   }
 
   private boolean isBehind() {
-    return decided.get().before(target);
+    return decided.get().before(target) || wantsOnlySnapshot();
   }
 
   private void ask(Optional<NodeId> peer) {
-    asked = peer;
-    if (peer.isPresent()) {
-      mayAnswer.add(peer.get());
-      send(new BroadcastMessage.FetchDecisions(decided.get().next(), maxBytes));
+    asked = onlySource.or(() -> peer);
+    if (asked.isPresent()) {
+      mayAnswer.add(asked.get());
+      send(wantsOnlySnapshot() ? new BroadcastMessage.FetchSnapshot(decided.get())
+          : new BroadcastMessage.FetchDecisions(decided.get().next(), maxBytes));
       resend.start();
     }
   }
@@ -207,7 +226,8 @@ final class CatchUpClient {
 
   /** This node need not fetch any more. A chunk that is being written is finished first. */
   void stop() {
-    if (asked.isPresent() && (receiving == null || receiving.next != Chunk.WRITING)) {
+    if (asked.isPresent() && !wantsOnlySnapshot()
+        && (receiving == null || receiving.next != Chunk.WRITING)) {
       done();
     }
   }
@@ -360,6 +380,7 @@ final class CatchUpClient {
   private void onCommitted(Receiving now, boolean ok) {
     receiving = null;
     if (ok && decided.get().before(now.last)) {
+      onlySource = onlySource.filter(source -> !source.equals(now.source));
       install.accept(now.last);
     } else if (decided.get().before(now.last)) {
       context.log().info("the snapshot as of " + now.last + " arrived damaged; copying it"

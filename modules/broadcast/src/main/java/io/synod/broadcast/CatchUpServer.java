@@ -64,12 +64,16 @@ final class CatchUpServer {
     if (wanted.before(log.retained()) && snapshots.archive().has(wanted)) {
       readArchive(from, wanted, bytes);
     } else if (wanted.before(log.retained())) {
-      Optional<SnapshotInfo> offer = copies.snapshotFor(from);
-      offer.filter(s -> !s.last().before(wanted)).ifPresent(s -> context.effects().sendNow(
-          from, new SnapshotOffer(highestDecidedBallot.get(), s.last(), s.length())));
+      offerSnapshot(from, wanted.plus(-1));
     } else {
       send(from, wanted, log.decided().before(wanted) ? List.of() : log.from(wanted, bytes));
     }
+  }
+
+  /** Offers a snapshot beyond what the peer has, if there is one. */
+  void offerSnapshot(NodeId peer, InstanceId after) {
+    copies.snapshotFor(peer).filter(s -> after.before(s.last())).ifPresent(s -> context.effects()
+        .sendNow(peer, new SnapshotOffer(highestDecidedBallot.get(), s.last(), s.length())));
   }
 
   /** A peer repeats its request while the disk is slow, and if the values have just gone. */

@@ -318,8 +318,10 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       }
     } else if (message instanceof BroadcastMessage.FetchDecisions m) {
       server.onCatchUp(from, m);
+    } else if (message instanceof BroadcastMessage.FetchSnapshot m) {
+      server.offerSnapshot(from, m.after());
     } else if (message instanceof Decisions m) {
-      if (catchUp.isAsked(from)) {
+      if (catchUp.isAsked(from) && !catchUp.wantsOnlySnapshot()) {
         onFetched(from, m);
       }
     } else if (message instanceof SnapshotOffer m) {
@@ -344,7 +346,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   public void onDecisions(NodeId from, Ballot ballot, InstanceId upTo) {
     if (ballot.proposer().equals(from) && !from.equals(context.self()) && duty.keepsLog()) {
       consensus.onBallotSeen(ballot);
-      if (learner.decided().before(upTo)) {
+      if (learner.decided().before(upTo) && !catchUp.wantsOnlySnapshot()) {
         learner.learnVotes(ballot, upTo);
         learned();
       }
@@ -360,6 +362,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     learner.learn(decisions.first(), decisions.values());
     learned();
     catchUp.onDecisions(from, decisions, before.before(learner.decided()));
+  }
+
+  @Override
+  public boolean continueFromSnapshotOf(Optional<NodeId> source) {
+    return catchUp.continueFromSnapshotOf(source);
   }
 
   @Override

@@ -78,6 +78,7 @@ public final class Activity {
   private final TotalOrderBroadcast log;
   private final Replication replication;
   private final MemberChanges members;
+  private final Rebuild rebuild;
   private final Diagnosis diagnosis;
   private long workedAt;
   private int roundsWithoutWork;
@@ -88,8 +89,9 @@ public final class Activity {
   private InstanceId checked = InstanceId.NONE;
   private Timers.Timer alarm = () -> {};
 
-  Activity(ProtocolStack layers, Replication replication, MemberChanges members,
+  Activity(ProtocolStack layers, Replication replication, MemberChanges members, Rebuild rebuild,
       Diagnosis diagnosis, Host host) {
+    this.rebuild = rebuild;
     this.host = host;
     this.context = layers.context();
     this.eras = layers.configurations();
@@ -159,6 +161,9 @@ public final class Activity {
   /** Chooses the pace until the next round. */
   public void endOfRound() {
     roundsWithoutWork++;
+    if (log.leading() && host.reachesAll() && isIdle() && unsettled().isEmpty()) {
+      replication.checks().beforeRest();
+    }
     if (hasRequests() || replication.verifier().isBusy()) {
       wake();
     }
@@ -215,10 +220,10 @@ public final class Activity {
     return !members.automatic().suspends() && QuorumSystem.hasBothQuorums(system, left);
   }
 
-  /** Whether somebody waits for a command, a read or a change of members. */
+  /** Whether somebody waits for a command, a read, a rebuild or a change of members. */
   public boolean hasRequests() {
     return replication.replica().isAnyWaiting() || members.coordinator().doing().isPresent()
-        || !members.client().pending().isEmpty();
+        || !members.client().pending().isEmpty() || rebuild.isBusy();
   }
 
   /**

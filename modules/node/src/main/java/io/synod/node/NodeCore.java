@@ -77,6 +77,8 @@ public final class NodeCore implements MessageHandler {
   private final LinkWatch links;
   private final Succession succession;
   private final NodeState state;
+  private final SnapshotSupply supply;
+  private final Rebuild rebuild;
   private final StatusReport report;
   private final MessageCheck check;
   private final OwnSpace space;
@@ -88,7 +90,8 @@ public final class NodeCore implements MessageHandler {
     layers = new ProtocolStack(context, selected.stable(), selected.durable(), selected.quorums(),
         selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
         election, selected.broadcast(), selected.machine(), selected.snapshots());
-    replication = new Replication(layers, questions::hasLostStore, around, questions);
+    plugins = PluginHost.of(context);
+    replication = new Replication(layers, questions::hasLostStore, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders(), around.network());
@@ -100,13 +103,14 @@ public final class NodeCore implements MessageHandler {
     members = new MemberChanges(layers, replication, peers, store, settings, health, events);
     members.coordinator().explainSilenceWith(
         id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
-    plugins = PluginHost.of(context);
     links = LinkWatch.of(context);
     succession = new Succession(layers, plugins, peers,
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
-    report = new StatusReport(
-        layers, replica, state.snapshots(), health.diagnosis(), store, state::epoch);
+    supply = new SnapshotSupply(layers, replication, state.snapshots());
+    rebuild = new Rebuild(layers, questions, peers.detector(), store);
+    report = new StatusReport(layers, replica, replication.checks(), state.snapshots(),
+        health.diagnosis(), store, state::epoch);
     check = new MessageCheck(layers.context(), layers.configurations(), layers.quorums(),
         layers.acceptor(), layers.broadcast(), replica::format);
     space = around.space();
@@ -125,7 +129,9 @@ public final class NodeCore implements MessageHandler {
 
   /** The status shows the warnings in this order. */
   private void collect(Concerns concerns, Surroundings around) {
-    concerns.warning(replication.verifier()::warning, "the states are equal again", 0);
+    concerns.warning(replication.checks()::warningOfStates, "the states are equal again", 0);
+    concerns.warning(replication.checks()::warningOfResults, "the results are compared anew");
+    concerns.behind(rebuild::problem);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
     peers.absent().reportTo(concerns);
     concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
@@ -166,7 +172,7 @@ public final class NodeCore implements MessageHandler {
     layers.broadcast().start(snapshot);
     events.dispatch();
     replication.replica().start();
-    replication.verifier().start();
+    replication.checks().start();
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.
@@ -227,7 +233,9 @@ public final class NodeCore implements MessageHandler {
     } else if (message instanceof NodeProgress m) {
       onProgress(from, m);
     } else if (message instanceof BroadcastMessage m) {
-      layers.broadcast().onMessage(from, m);
+      onCatchUp(from, m);
+    } else if (message instanceof ReplicationMessage.SnapshotPending) {
+      rebuild.observe(from, message);
     } else if (message instanceof Forward m) {
       replication.onForward(from, check.valid(from, m), peers.disks().isFull(), space);
     } else if (message instanceof LogFormat m) {
@@ -261,6 +269,13 @@ public final class NodeCore implements MessageHandler {
     store.heard(from, progress);
   }
 
+  private void onCatchUp(NodeId from, BroadcastMessage message) {
+    rebuild.observe(from, message);
+    if (supply.admits(from, message)) {
+      layers.broadcast().onMessage(from, message);
+    }
+  }
+
   private void onFormat(NodeId from, LogFormat format) {
     replication.upgrade().onMessage(from, format);
     plugins.formatKnown(from);
@@ -276,6 +291,8 @@ public final class NodeCore implements MessageHandler {
     } else if (event instanceof SnapshotInstalled e) {
       state.install(e.last(), members::afterRestore);
       layers.broadcast().snapshotRestored();
+      replication.checks().installed(e.last());
+      rebuild.installed(e.last());
     } else if (event instanceof ReadIndexAnswered e) {
       e.receiver().accept(e.index());
     } else if (event instanceof ConfigurationActivated e) {
@@ -300,6 +317,8 @@ public final class NodeCore implements MessageHandler {
   private void everySecond() {
     store.cluster().check();
     settings.check();
+    replication.checks().check();
+    supply.check();
     health.diagnosis().check();
     peers.connected().check(store.isFounding());
     if (peers.connected().lacksLeader()) {
@@ -340,7 +359,7 @@ public final class NodeCore implements MessageHandler {
     health.diagnosis().runsInHost();
     PeerRecords.of(layers.context())
         .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
-    return new Activity(layers, replication, members, health.diagnosis(), host);
+    return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
   }
 
   /** As {@code StateMachine.beforeDeletion}. */
@@ -351,6 +370,11 @@ public final class NodeCore implements MessageHandler {
   /** The limits of the replicas, and the comparison of their states. */
   public Replication replication() {
     return replication;
+  }
+
+  /** Replaces the state by that of a peer. */
+  public Rebuild rebuild() {
+    return rebuild;
   }
 
   /** Shows and finalizes an upgrade. */

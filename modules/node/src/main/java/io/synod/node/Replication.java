@@ -1,6 +1,7 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.PluginServices;
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
 import io.synod.api.message.BroadcastMessage.Decided;
@@ -31,6 +32,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
+import io.synod.replication.verify.DivergenceChecks;
 import io.synod.replication.verify.StateVerifier;
 import io.synod.retransmission.FailureDetector;
 import java.util.Optional;
@@ -48,7 +50,7 @@ public final class Replication {
   private final Replica replica;
   private final AppliedLog applied;
   private final LogFeed feed;
-  private final StateVerifier verifier;
+  private final DivergenceChecks checks;
   private final PeerFormats formats;
   private final LogFormatUpgrade upgrade;
   private final LogTime time;
@@ -56,7 +58,7 @@ public final class Replication {
 
   /** {@code hasLostStore} says whether a member has started with a new store. */
   Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
-      Surroundings around, Formats ofNode) {
+      Surroundings around, Formats ofNode, PluginServices plugins) {
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.machine = layers.machine();
@@ -67,7 +69,8 @@ public final class Replication {
         layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
     this.deletions = new ForwardedDeletions(layers.machine());
     this.feed = replica.feed(applied);
-    this.verifier = replica.verifier(layers.machine(), layers.snapshots());
+    this.checks =
+        replica.divergenceChecks(layers.snapshots(), plugins.records(DivergenceChecks.RECORDS));
     this.formats = new PeerFormats(context, replica::format);
     this.upgrade = new LogFormatUpgrade(context, layers.configurations()::eras, broadcast,
         new OwnLog(replica, layers), formats, around.hostsLevel());
@@ -106,9 +109,11 @@ public final class Replication {
     } else if (message instanceof ReplicationMessage.TimeReply m) {
       time.onReply(from, m);
     } else if (message instanceof ReplicationMessage.RequestStateHash m) {
-      verifier.onRequest(from, m);
+      verifier().onRequest(from, m);
     } else if (message instanceof ReplicationMessage.StateHash m) {
-      verifier.onAnswer(from, m);
+      verifier().onAnswer(from, m);
+    } else if (message instanceof ReplicationMessage.ResultsMessage m) {
+      checks.onMessage(from, m);
     } else if (message instanceof ReplicationMessage.AllowedLevel m) {
       upgrade.onMessage(from, m);
     } else if (message instanceof ReplicationMessage.RaiseLevel m) {
@@ -178,7 +183,12 @@ public final class Replication {
 
   /** Compares the states of the replicas. */
   public StateVerifier verifier() {
-    return verifier;
+    return checks.verifier();
+  }
+
+  /** Finds replicas that differ. */
+  public DivergenceChecks checks() {
+    return checks;
   }
 
   /** The position of the command that is being applied; for a thread that watches the loop. */

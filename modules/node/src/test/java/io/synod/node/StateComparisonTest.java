@@ -174,9 +174,9 @@ class StateComparisonTest {
     assertThat(warning(N1)).isPresent();
 
     nodes.get(N3).start();
-    run(2000);
-    assertThat(machine(N3).views).as("the replay computes no hash").isZero();
-    assertThat(compare().verdict()).isEqualTo(Verdict.EQUAL);
+    assertThat(machine(N3).released).as("the replay computes no hash; one view is a probe").isOne();
+    assertThat(warning(N3)).isPresent();
+    run(4000);
     assertThat(warning(N1)).isEmpty();
   }
 

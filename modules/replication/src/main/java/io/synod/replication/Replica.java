@@ -1,6 +1,7 @@
 package io.synod.replication;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.PluginRecords;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
@@ -57,8 +58,7 @@ import io.synod.replication.session.OwnSession;
 import io.synod.replication.session.PendingCommands;
 import io.synod.replication.session.PendingSessions;
 import io.synod.replication.session.SessionTable;
-import io.synod.replication.verify.OwnHashes;
-import io.synod.replication.verify.StateVerifier;
+import io.synod.replication.verify.DivergenceChecks;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.Schedule;
@@ -521,10 +521,9 @@ public final class Replica implements ReplicatedStateMachine {
     return applier.commands();
   }
 
-  /** Creates the comparison of the state of {@code machine} with those of the other replicas. */
-  public StateVerifier verifier(StateMachine machine, Snapshots snapshots) {
-    return new StateVerifier(context, applier, forwarder, members,
-        new OwnHashes(context.log(), machine, applier, snapshots));
+  /** Creates the comparison with the other replicas; once, before the first value is applied. */
+  public DivergenceChecks divergenceChecks(Snapshots snapshots, PluginRecords records) {
+    return new DivergenceChecks(context, applier, forwarder, members, snapshots, records);
   }
 
   /** The state becomes that of a new cluster, whose fencing tokens exceed all earlier ones. */

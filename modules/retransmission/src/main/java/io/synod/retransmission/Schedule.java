@@ -43,6 +43,7 @@ public enum Schedule {
   /**
    * {@code NodeCore} looks for problems, asks for the settings of new peers, tells silent members
    * the active era, and asks the master if no leader is known. Once a minute it asks auxiliaries.
+   * It also sends the hash of the results, and begins a comparison of the states if one is due.
    */
   WATCH_NODE(WATCH),
 
@@ -66,7 +67,7 @@ public enum Schedule {
   PROBE_MASTER(5 * WATCH),
   /** With a witness: {@code WitnessMarks} renews the mark of this store there. */
   RENEW_MARKS(SELDOM),
-  /** Every {@code synod.verify.every}, if set: the leader's {@code StateVerifier} compares. */
+  /** Every {@code synod.verify.every}, if set: the leader's {@code ComparisonSchedule} runs. */
   VERIFY_STATES(0),
 
   // In some situations.
@@ -77,6 +78,8 @@ public enum Schedule {
   FOLLOW_CHANGES(RESEND),
   /** While states are compared: {@code StateVerifier} asks for the missing hashes. */
   COLLECT_HASHES(2 * RESEND),
+  /** While this replica gets the state of a peer: {@code Rebuild} looks for obstacles. */
+  WATCH_REBUILD(2 * RESEND),
   /** While an auxiliary has votes: {@code AuxiliaryVotes} deletes those that all logs have. */
   FORGET_VOTES(2 * REPORT),
   /** While an era names an earlier store of a node without a disk: {@code LostStoreNotifier}. */

@@ -7,8 +7,10 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
 import io.synod.server.http.HttpRoutes;
+import java.io.InputStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +46,8 @@ record AdminApi(Served served, ServerMetrics metrics) {
 
       case SNAPSHOT -> with.apply(atReplica((node, request) -> snapshot(node)));
       case VERIFY -> with.apply(request -> served.verify(request).thenApply(VerifyApi::answer));
-      case BACKUP -> routes.stream(route.path(), request -> served.backup(served.checked(request)));
+      case REBUILD -> with.apply(atReplica(VerifyApi::rebuild));
+      case BACKUP -> routes.stream(route.path(), request -> backup(served.checked(request)));
       case LIMITS -> with.apply(atReplica(LimitsApi::new, LimitsApi::show));
       case CHANGE_LIMITS -> with.apply(atReplica(LimitsApi::new, LimitsApi::change));
       case MEMBERS -> with.apply(atReplica(MembersApi::new, MembersApi::list));
@@ -70,6 +73,11 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case RESTORE_SETTLE -> with.apply(host().backups()::settle);
       case RESTORE_PART -> routes.upload(route.path(), host().backups()::restore);
     };
+  }
+
+  private CompletionStage<InputStream> backup(AdminRequest request) {
+    return request.optional("force").equals(Optional.of("true"))
+        ? served.replica(request).thenCompose(Node::forceBackup) : served.backup(request);
   }
 
   /** Only for the routes that a node lacks. */

@@ -52,7 +52,10 @@ public enum AdminRoute {
       "takes a snapshot, and returns its `instance`, `bytes` and `millis`; 409 if that fails"),
   VERIFY(Scope.REPLICA, Form.POST, "/verify",
       "compares the replicas; 200 with the `verdict` `equal`, `different` or `incomplete`"),
-  BACKUP(Scope.REPLICA, Form.POST, "/backup", "a [backup](formats.md#backups), not compressed"),
+  REBUILD(Scope.REPLICA, Form.POST, "/rebuild", "with `?node=n3&from=n1`: replaces the state of"
+      + " this node by a snapshot of that one, and returns its `instance`; 409 if that fails"),
+  BACKUP(Scope.REPLICA, Form.POST, "/backup", "a [backup](formats.md#backups), not compressed;"
+      + " with `?force=true` of this replica, even if a majority has another state"),
   MEMBERS(Scope.NODE, Form.GET, "/members",
       "the members and a pending change, as `members list --json`"),
   CHANGE_MEMBERS(Scope.NODE, Form.POST_WITH_BODY, "/members",

@@ -15,6 +15,7 @@ import io.synod.server.http.EventStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -126,6 +127,7 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
     fields.put("clusterId", status.clusterId().isKnown() ? status.clusterId().toString() : null);
     fields.put("retained", status.firstIndex().number());
     fields.put("snapshot", status.snapshot().number());
+    fields.put("divergence", status.divergence().name().toLowerCase(Locale.ROOT));
     fields.put("snapshotProblem", status.snapshotProblem().orElse(null));
     fields.put("waiting", status.pendingCommands());
     NodeResources resources = node.resources();

@@ -1,17 +1,40 @@
 package io.synod.server.admin;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.api.host.ReplicaName;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
+import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 
-/** Answers {@code /verify}. A comparison that was made has the code 200, whatever it shows. */
+/** Answers {@code /verify} and {@code /rebuild}. */
 final class VerifyApi {
   private VerifyApi() {}
 
+  /** The request names the node, so that a wrong address costs no other one its state. */
+  static CompletionStage<AdminResponse> rebuild(Node node, AdminRequest request) {
+    NodeId wanted = NodeId.of(request.parameter("node"));
+    NodeId source = NodeId.of(request.parameter("from"));
+    return node.status().thenCompose(status -> {
+      NodeId process = node.groupName().flatMap(any -> ReplicaName.of(status.node()))
+          .map(ReplicaName::host).orElse(status.node());
+      if (!wanted.equals(process) && !wanted.equals(status.node())) {
+        throw new IllegalArgumentException("this is " + process + ", so nothing was changed: send"
+            + " the request to the admin port of " + wanted);
+      }
+      return node.rebuildFrom(source);
+    }).handle((last, failure) -> failure == null
+        ? AdminResponse.ok(Map.of("instance", last.number()))
+        : AdminResponse.failed(HttpResponseStatus.CONFLICT, failure));
+  }
+
+  /** A comparison that was made has the code 200, whatever it shows. */
   static AdminResponse answer(StateComparison result) {
     return AdminResponse.ok(fields(result));
   }

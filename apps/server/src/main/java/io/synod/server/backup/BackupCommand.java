@@ -59,6 +59,10 @@ public final class BackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "the file or directory, which must not exist")
   private Path file;
 
+  @Option(names = "--force",
+      description = "saves the state of this very replica, even if a majority has another one")
+  private boolean force;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
@@ -92,8 +96,8 @@ public final class BackupCommand implements Callable<Integer> {
   private void copy(Path part) throws IOException {
     FileChannel channel = create(part);
     try (Progress progress = Progress.onTerminal(json)) {
-      BackupFile.write(
-          channel, out -> admin.client().download(group.path("/backup"), progress.counting(out)));
+      String path = group.path(force ? "/backup?force=true" : "/backup");
+      BackupFile.write(channel, out -> admin.client().download(path, progress.counting(out)));
     } catch (CommandFailedException e) { // the node has sent no data
       Files.deleteIfExists(part);
       throw e;
@@ -110,6 +114,9 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private int saveAllGroups() {
+    if (force) {
+      throw CommandFailedException.usage("--force saves one replica: name its group with --group");
+    }
     PrintWriter out = spec.commandLine().getOut();
     BackupIndex index;
     long bytes = 0;

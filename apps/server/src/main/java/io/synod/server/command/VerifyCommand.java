@@ -104,8 +104,8 @@ public final class VerifyCommand implements Callable<Integer> {
             .put("verdict", failures.isEmpty() ? "equal" : differ ? "different" : "incomplete")
             .put("groups", results).put("failures", failures).print(out);
       }
-      EachGroup.refuse(failures, "--group shows the hashes of a group, and 'synod groups move NAME"
-          + " HOST HOST' rebuilds a replica");
+      EachGroup.refuse(failures, "--group shows the hashes of a group, and 'synod rebuild' repairs"
+          + " a replica");
       progress.steps(out, json).accept("In each group, all replicas have the same data.");
       return ExitCodes.DONE;
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.JsonLine;
+import io.synod.server.cli.JsonOption;
 import io.synod.server.cli.Progress;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
@@ -18,8 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** The options, requests and output that all commands for hosts and groups share. Blocks. */
@@ -34,9 +33,8 @@ final class HostConnection {
   @Mixin
   private AdminConnection admin;
 
-  @Option(names = "--json", scope = ScopeType.INHERIT,
-      description = "prints one JSON object as the last line")
-  private boolean json;
+  @Mixin
+  private JsonOption json;
 
   private AdminClient client;
 
@@ -85,12 +83,12 @@ final class HostConnection {
   }
 
   Progress progress() {
-    return Progress.onTerminal(json);
+    return Progress.onTerminal(json.isSet());
   }
 
   /** Prints text for a person while the command works; nothing for a script. */
   Consumer<String> lines(Progress progress) {
-    return progress.steps(out(), json);
+    return progress.steps(out(), json.isSet());
   }
 
   PrintWriter out() {
@@ -99,7 +97,7 @@ final class HostConnection {
 
   /** Prints the fields for a script, or else lets {@code text} write for a person. */
   void print(JsonNode fields, Runnable text) {
-    if (json) {
+    if (json.isSet()) {
       JsonLine line = new JsonLine();
       fields.properties().forEach(field -> line.put(field.getKey(), field.getValue()));
       line.print(out());

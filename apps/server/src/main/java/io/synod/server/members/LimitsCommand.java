@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.api.plugin.Setting;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.text.SettingText;
+import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.JsonOption;
 import io.synod.server.cli.Sizes;
 import io.synod.server.cli.Table;
 import io.synod.server.command.OptionValues;
@@ -20,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** {@code synod limits}: shows or changes the limits that all replicas apply. */
@@ -28,9 +29,6 @@ import picocli.CommandLine.Spec;
     description = "Shows or changes the limits that all replicas apply.",
     footer = {"", "Example: synod limits --server 127.0.0.1:8371 set --max-data 4G"})
 public final class LimitsCommand implements Callable<Integer> {
-  private static final Duration SHOW = Duration.ofSeconds(10);
-  private static final Duration CHANGE = Duration.ofMinutes(2);
-
   @Spec
   private CommandSpec spec;
 
@@ -40,9 +38,8 @@ public final class LimitsCommand implements Callable<Integer> {
   @Mixin
   private GroupOption group;
 
-  @Option(names = "--json", scope = ScopeType.INHERIT,
-      description = "prints one JSON object as the last line")
-  private boolean json;
+  @Mixin
+  private JsonOption json;
 
   @Override
   public Integer call() {
@@ -54,7 +51,7 @@ public final class LimitsCommand implements Callable<Integer> {
       description = "Shows the limits.",
       footer = {"", "Example: synod limits show --server 127.0.0.1:8371"})
   int show() {
-    return print(admin.client().get(group.path("/limits"), SHOW));
+    return print(admin.client().get(group.path("/limits"), AdminClient.SHOW));
   }
 
   @Command(name = "set", sortOptions = false, mixinStandardHelpOptions = true,
@@ -81,7 +78,7 @@ public final class LimitsCommand implements Callable<Integer> {
       throw CommandFailedException.usage("give a limit to change; see synod limits set --help");
     }
     byte[] body = wanted.toString().getBytes(StandardCharsets.UTF_8);
-    return print(admin.client().post(group.path("/limits"), body, CHANGE));
+    return print(admin.client().post(group.path("/limits"), body, AdminClient.CHANGE));
   }
 
   private static void put(ObjectNode wanted, String field, Setting<Long> setting, String given) {
@@ -93,7 +90,7 @@ public final class LimitsCommand implements Callable<Integer> {
   }
 
   private int print(JsonNode limits) {
-    if (json) {
+    if (json.isSet()) {
       spec.commandLine().getOut().println(limits);
     } else {
       new Table("limit", "value")

@@ -2,18 +2,17 @@ package io.synod.server.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.server.admin.AdminRoute;
+import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.JsonOption;
 import io.synod.server.cli.UpgradeText;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** {@code synod upgrade}: shows how far an upgrade is, or makes it final. */
@@ -21,18 +20,14 @@ import picocli.CommandLine.Spec;
     description = "Shows how far an upgrade of Synod is, or makes it final.",
     footer = {"", "Example: synod upgrade status --server 127.0.0.1:8371"})
 public final class UpgradeCommand implements Callable<Integer> {
-  private static final Duration SHOW = Duration.ofSeconds(10);
-  private static final Duration CHANGE = Duration.ofMinutes(2);
-
   @Spec
   private CommandSpec spec;
 
   @Mixin
   private AdminConnection admin;
 
-  @Option(names = "--json", scope = ScopeType.INHERIT,
-      description = "prints one JSON object as the last line")
-  private boolean json;
+  @Mixin
+  private JsonOption json;
 
   @Override
   public Integer call() {
@@ -44,7 +39,7 @@ public final class UpgradeCommand implements Callable<Integer> {
       description = "Shows each member's release, and what finalizing would switch on.",
       footer = {"", "Example: synod upgrade status --server 127.0.0.1:8371"})
   int status() {
-    return print(admin.client().get(AdminRoute.UPGRADE.path(), SHOW));
+    return print(admin.client().get(AdminRoute.UPGRADE.path(), AdminClient.SHOW));
   }
 
   @Command(name = "finalize", sortOptions = false, mixinStandardHelpOptions = true,
@@ -52,12 +47,13 @@ public final class UpgradeCommand implements Callable<Integer> {
         "Afterwards no member can go back to an earlier release. All members must run."},
       footer = {"", "Example: synod upgrade finalize --server 127.0.0.1:8371"})
   int finalizeUpgrade() {
-    return print(admin.client().post(AdminRoute.FINALIZE_UPGRADE.path(), new byte[0], CHANGE));
+    return print(
+        admin.client().post(AdminRoute.FINALIZE_UPGRADE.path(), new byte[0], AdminClient.CHANGE));
   }
 
   private int print(JsonNode status) {
     PrintWriter out = spec.commandLine().getOut();
-    if (json) {
+    if (json.isSet()) {
       out.println(status);
       return ExitCodes.DONE;
     }

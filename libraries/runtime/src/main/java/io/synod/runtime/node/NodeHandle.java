@@ -2,12 +2,15 @@ package io.synod.runtime.node;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
+import io.synod.api.host.ReplicaName;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
+import io.synod.api.node.Divergence;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
 import io.synod.api.node.NodeResources;
@@ -233,8 +236,17 @@ final class NodeHandle implements Node {
 
   @Override
   public CompletionStage<InputStream> backup() {
+    return currentBackup(false);
+  }
+
+  @Override
+  public CompletionStage<InputStream> forceBackup() {
+    return currentBackup(true);
+  }
+
+  private CompletionStage<InputStream> currentBackup(boolean forced) {
     return ask(query -> whenQuorumAnswers(
-        query, "the backup could lack acknowledged commands", () -> backup(query)));
+        query, "the backup could lack acknowledged commands", () -> save(query, forced)));
   }
 
   /**
@@ -270,7 +282,13 @@ final class NodeHandle implements Node {
     });
   }
 
-  private void backup(LoopQuery<InputStream> query) {
+  private void save(LoopQuery<InputStream> query, boolean forced) {
+    if (!forced && core.replication().checks().divergence() == Divergence.OWN_STATE) {
+      query.refuse(new IllegalStateException("the state of " + config.node() + " differs from that"
+          + " of a majority: make the backup at another replica. To save this state, use"
+          + " 'synod backup --force' or Node.forceBackup()"));
+      return;
+    }
     boolean begun = snapshot(query, written -> snapshots.open(
         (info, content) ->
             query.answer(new StoredHeader(config.cluster(), info.last(), variant.get(),
@@ -278,13 +296,26 @@ final class NodeHandle implements Node {
         failure -> query.refuse(new IllegalStateException(
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {
-      timers.after(RETRY_NANOS, () -> backup(query)); // another snapshot is being written
+      timers.after(RETRY_NANOS, () -> save(query, forced)); // another snapshot is being written
     }
   }
 
   @Override
   public CompletionStage<StateComparison> verify() {
     return ask(query -> core.replication().verifier().verify(query::answer, query::refuse));
+  }
+
+  @Override
+  public CompletionStage<InstanceId> rebuildFrom(NodeId source) {
+    Objects.requireNonNull(source, "source");
+    return ask(query -> core.rebuild().from(replicaAt(source), query::answer, query::refuse));
+  }
+
+  /** The member of this group at that host; any other name stays as it is. */
+  private NodeId replicaAt(NodeId name) {
+    return core.layers().configurations().learners().stream().filter(member -> group.isPresent()
+        && ReplicaName.of(member).filter(replica -> replica.host().equals(name)).isPresent())
+        .findFirst().orElse(name);
   }
 
   @Override

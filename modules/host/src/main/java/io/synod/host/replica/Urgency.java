@@ -33,7 +33,8 @@ enum Urgency {
       ReplicationMessage.ForwardedDecided.class, ReplicationMessage.Skip.class,
       ReplicationMessage.ReadIndex.class, ReplicationMessage.LeaseReadIndex.class,
       ReplicationMessage.ReadIndexReply.class, ReplicationMessage.LogFormat.class,
-      ReplicationMessage.RequestStateHash.class, ReplicationMessage.StateHash.class);
+      ReplicationMessage.RequestStateHash.class, ReplicationMessage.StateHash.class,
+      ReplicationMessage.RequestResults.class, ReplicationMessage.ResultList.class);
   private static final List<Class<?>> OF_UNUSUAL = List.of(
       ElectionMessage.Recovered.class, ElectionMessage.RequestLease.class,
       ElectionMessage.LeaseGranted.class, ElectionMessage.LeaseReleased.class,
@@ -48,7 +49,8 @@ enum Urgency {
       StoreCheckMessage.AnnounceCluster.class, StoreCheckMessage.CompareSettings.class,
       StoreCheckMessage.SettingsEqual.class, StoreCheckMessage.RunningSettings.class,
       StoreCheckMessage.CommonHeartbeat.class, StoreCheckMessage.LogDiffers.class,
-      StoreCheckMessage.RestartMessage.class, PluginMessage.class);
+      StoreCheckMessage.RestartMessage.class, PluginMessage.class,
+      BroadcastMessage.FetchSnapshot.class, ReplicationMessage.SnapshotPending.class);
   private static final ClassValue<Urgency> BY_KIND = new ClassValue<>() {
     @Override
     protected Urgency computeValue(Class<?> kind) {

@@ -15,6 +15,7 @@ public final class Concerns {
   private final List<Concern> problems = new ArrayList<>();
   private final List<Concern> warnings = new ArrayList<>();
   private final List<Supplier<Optional<String>>> causes = new ArrayList<>();
+  private Supplier<Optional<String>> behind = Optional::empty;
 
   /** A question, and what the log says when its answer is empty again. */
   private record Concern(Supplier<Optional<String>> text, String over, long graceNanos) {}
@@ -25,6 +26,11 @@ public final class Concerns {
    */
   public void problem(Supplier<Optional<String>> text, String over) {
     problems.add(new Concern(text, over, Finding.GRACE_NANOS));
+  }
+
+  /** This node alone cannot serve, until it has caught up. */
+  public void behind(Supplier<Optional<String>> text) {
+    behind = text;
   }
 
   /** The service goes on, but the next failure would do more harm. Logged like a problem. */
@@ -43,7 +49,8 @@ public final class Concerns {
   }
 
   public Optional<Finding> firstProblem() {
-    return found(Finding.Kind.CONTRIBUTED, problems).stream().findFirst();
+    return found(Finding.Kind.CONTRIBUTED, problems).stream().findFirst()
+        .or(() -> behind.get().map(text -> new Finding(Finding.Kind.BEHIND, text)));
   }
 
   public List<Finding> warnings() {

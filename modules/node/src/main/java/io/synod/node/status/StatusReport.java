@@ -17,6 +17,7 @@ import io.synod.node.store.StoreStatus;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
+import io.synod.replication.verify.DivergenceChecks;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -30,14 +31,16 @@ public final class StatusReport {
   private final TotalOrderBroadcast broadcast;
   private final Snapshots snapshots;
   private final Replica machine;
+  private final DivergenceChecks comparisons;
   private final SnapshotPolicy policy;
   private final Diagnosis diagnosis;
   private final StoreChecks store;
   private final LongSupplier epoch;
 
   /** {@code epoch} counts the starts of the node. */
-  public StatusReport(ProtocolStack layers, Replica machine, SnapshotPolicy policy,
-      Diagnosis diagnosis, StoreChecks store, LongSupplier epoch) {
+  public StatusReport(ProtocolStack layers, Replica machine, DivergenceChecks comparisons,
+      SnapshotPolicy policy, Diagnosis diagnosis, StoreChecks store, LongSupplier epoch) {
+    this.comparisons = comparisons;
     this.store = store;
     this.epoch = epoch;
     this.context = layers.context();
@@ -99,7 +102,7 @@ public final class StatusReport {
         machine.waiting(), problem.map(Problem::text), problem.filter(Problem::isLocal).isPresent(),
         Stream.of(diagnosis.warning(), policy.lastFailure()).flatMap(Optional::stream)
             .reduce((one, next) -> one + ". " + next),
-        machine.format(), cluster());
+        machine.format(), cluster(), comparisons.divergence());
   }
 
   /** The data for a plan of a change. */

@@ -51,6 +51,7 @@ public final class StoreChecks {
   /** An era has named this very store, for a vote or for the right to lead. */
   private boolean named;
   private boolean hasMasterIfNeeded = true;
+  private boolean standsAside;
 
   /** {@code equalAtFounders} has further settings that the first members must share, by key. */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
@@ -233,7 +234,14 @@ public final class StoreChecks {
   }
 
   private void tellElection() {
-    layers.election().eligible(status() instanceof StoreStatus.Voting && hasMasterIfNeeded);
+    layers.election().eligible(
+        status() instanceof StoreStatus.Voting && hasMasterIfNeeded && !standsAside);
+  }
+
+  /** While this is set, the store votes as before, but its node is no candidate. */
+  public void standAside(boolean aside) {
+    standsAside = aside;
+    tellElection();
   }
 
   private void admitted() {

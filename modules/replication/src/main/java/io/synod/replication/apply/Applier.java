@@ -21,6 +21,7 @@ import io.synod.replication.session.SessionTable;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -42,6 +43,7 @@ public final class Applier implements StateMachine.Context {
   private final OldEntries old;
   private final Batch.Visitor visitor = this::apply;
   private InstanceId applied = InstanceId.NONE;
+  private InstanceId lastCommand = InstanceId.NONE;
   private long commands;
   private long notes;
   private long deletions;
@@ -55,6 +57,8 @@ public final class Applier implements StateMachine.Context {
   private ClusterId cluster = ClusterId.NONE;
   private BatchEffects effects = new BatchEffects();
   private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
+  /** Null if nobody compares them. */
+  private ResultHashes results;
   private LongConsumer verifier = request -> {};
   /** The position of the entry that is being applied, in its instance. */
   private int index;
@@ -147,6 +151,16 @@ public final class Applier implements StateMachine.Context {
     verifier = listener;
   }
 
+  /** Before the first value or snapshot: sets where the results are hashed. */
+  public void hashResultsIn(ResultHashes hashes) {
+    results = hashes;
+  }
+
+  /** Below that level, releases word some results differently. */
+  private boolean hashesResults() {
+    return results != null && Feature.RESULT_COMPARISON.isIn(format);
+  }
+
   /** Sets who gets each value when it is applied. */
   public void onApplied(BatchEffects.Receiver receiver) {
     followers = receiver;
@@ -173,6 +187,11 @@ public final class Applier implements StateMachine.Context {
   /** How many commands the state machine has applied since the start. */
   public long commands() {
     return commands;
+  }
+
+  /** The last instance in which the state machine got a command, or was restored. */
+  public InstanceId lastCommand() {
+    return lastCommand;
   }
 
   /** How many notes the state machine has applied since the start. */
@@ -214,9 +233,14 @@ public final class Applier implements StateMachine.Context {
       }
     }
     if (effects.reachedMachine()) {
+      lastCommand = at;
       UserCode.endOfBatch(machine, this);
     }
     applied = at;
+    if (hashesResults()) {
+      results.events(effects.events());
+      results.end(at);
+    }
     effects.handOver(followers, timeMillis, value);
     effects = new BatchEffects();
   }
@@ -233,7 +257,7 @@ public final class Applier implements StateMachine.Context {
     return Feature.IDLE_SESSIONS.isIn(format);
   }
 
-  StateMachine machine() {
+  public StateMachine machine() {
     return machine;
   }
 
@@ -320,24 +344,31 @@ public final class Applier implements StateMachine.Context {
     byte[] result;
     applying = true;
     try {
-      result = machine.apply(context, command);
+      result = Objects.requireNonNullElse(machine.apply(context, command), EMPTY);
       commands++;
       effects.applied(index);
     } catch (CommandRejectedException e) {
-      effects.rejected();
-      return new Outcome.Rejected(Reason.STATE_MACHINE, shortened(e.getMessage()));
+      return rejected(shortened(e.getMessage()));
     } catch (RuntimeException | Error e) {
       throw new ApplyFailedException(new LogPosition(instance, index), e);
     } finally {
       applying = false;
     }
-    if (result == null) {
-      return new Outcome.Applied(instance, EMPTY);
+    if (hashesResults()) {
+      results.result(index, result);
     }
     return result.length <= limits.resultBytes()
         ? new Outcome.Applied(instance, result.clone())
         : new Outcome.ResultDropped(instance, "it had " + result.length + " bytes; the limit is "
             + limits.resultBytes() + ", which 'synod limits set' changes");
+  }
+
+  private Outcome rejected(String reason) {
+    effects.rejected();
+    if (hashesResults()) {
+      results.rejection(index, reason);
+    }
+    return new Outcome.Rejected(Reason.STATE_MACHINE, reason);
   }
 
   /**
@@ -426,5 +457,9 @@ public final class Applier implements StateMachine.Context {
     skipped.addAll(head.skipped());
     tokens = head.tokens();
     cluster = head.cluster();
+    lastCommand = applied;
+    if (results != null) {
+      results.beginAfter(applied);
+    }
   }
 }

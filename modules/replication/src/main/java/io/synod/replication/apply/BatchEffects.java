@@ -43,8 +43,13 @@ public final class BatchEffects {
     return reachedMachine;
   }
 
-  void handOver(Receiver receiver, long timeMillis, Value value) {
+  /** Those of the commands that have taken effect. */
+  List<AppliedValue.Event> events() {
     dropNewEvents();
-    receiver.applied(timeMillis, value, commands, events);
+    return events;
+  }
+
+  void handOver(Receiver receiver, long timeMillis, Value value) {
+    receiver.applied(timeMillis, value, commands, events());
   }
 }

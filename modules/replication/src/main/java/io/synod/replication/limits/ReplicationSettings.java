@@ -35,9 +35,14 @@ public final class ReplicationSettings {
 
   /** The time between two comparisons of the states. */
   public static final Setting<Duration> VERIFY_EVERY = Setting.duration(
-      "synod.verify.every", Duration.ZERO, Duration.ZERO, Duration.ofDays(30),
-      "the leader has the replicas compare their states this often, as 'synod verify' does; 0s:"
-          + " never");
+      "synod.verify.every", Duration.ofSeconds(10), Duration.ZERO, Duration.ofDays(30),
+      "the replicas compare their states this often; 0s: never. Unless it is set, they do so only"
+          + " after a change, and within 1 % of a processor");
+
+  /** Whether this replica compares results. */
+  public static final Setting<Boolean> VERIFY_RESULTS = Setting.flag("synod.verify.results", true,
+      "the replicas compare the results, rejections and events of commands, and warn if they"
+          + " differ");
 
   /** The largest command. */
   public static final Setting<Long> MAX_COMMAND = Setting.bytes(
@@ -137,6 +142,6 @@ public final class ReplicationSettings {
     return List.of(
         SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
-        NEW_INCARNATION, VERIFY_EVERY, KEEP_BYTES, LevelSettings.FINALIZE);
+        NEW_INCARNATION, VERIFY_EVERY, VERIFY_RESULTS, KEEP_BYTES, LevelSettings.FINALIZE);
   }
 }

@@ -1,10 +1,10 @@
 package io.synod.replication.verify;
 
-import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
 import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.Applier;
@@ -17,24 +17,45 @@ import java.util.TreeMap;
  * Computes the hashes of this replica's state, and keeps the last ones for peers that ask. They are
  * no part of the replicated state. Loop thread only; the content is hashed on another thread.
  */
-public final class OwnHashes {
+final class OwnHashes {
   /** Each view keeps old data in memory, and takes a processor. */
   static final int MAX_RUNNING = 2;
 
   private static final int KEPT = 64;
 
-  private final EventLog log;
+  private final NodeContext context;
   private final StateMachine machine;
   private final Applier applier;
   private final Snapshots snapshots;
   private final TreeMap<InstanceId, StateHash> hashes = new TreeMap<>();
   private int running;
+  private long lastNanos;
+  private boolean wasOffered;
 
-  public OwnHashes(EventLog log, StateMachine machine, Applier applier, Snapshots snapshots) {
-    this.log = log;
-    this.machine = machine;
+  OwnHashes(NodeContext context, Applier applier, Snapshots snapshots) {
+    this.context = context;
+    this.machine = applier.machine();
     this.applier = applier;
     this.snapshots = snapshots;
+  }
+
+  /** Whether the state machine has a logical state. Without one, an entry would be useless. */
+  boolean areOffered() {
+    if (!wasOffered) {
+      try {
+        Optional<LogicalState> state = machine.logicalState(applier);
+        wasOffered = state.isPresent();
+        state.ifPresent(view -> view.content().release());
+      } catch (Throwable thrown) { // the comparison reports it
+        wasOffered = true;
+      }
+    }
+    return wasOffered;
+  }
+
+  /** How long the last hash has taken, with its view. */
+  long lastNanos() {
+    return lastNanos;
   }
 
   /** Hashes the present state. Of several entries in one instance, the first one counts. */
@@ -46,32 +67,38 @@ public final class OwnHashes {
       keep(none(at, "it is still computing " + running + " earlier hashes"));
       return;
     }
+    long began = context.clock().nanos();
     Optional<LogicalState> state;
     try {
       state = Objects.requireNonNull(machine.logicalState(applier), "it returned null");
     } catch (Throwable thrown) { // user code may throw anything
       keep(none(at, UserCode.threw("logicalState()", thrown)));
       return;
+    } finally {
+      lastNanos = context.clock().nanos() - began;
     }
-    state.ifPresentOrElse(view -> hash(at, view),
+    state.ifPresentOrElse(view -> hash(at, view, began),
         () -> keep(none(at, "its state machine does not implement logicalState()")));
   }
 
-  private void hash(InstanceId at, LogicalState state) {
+  private void hash(InstanceId at, LogicalState state, long began) {
+    wasOffered = true;
     running++;
     keep(new StateHash(at, HashStatus.HASHING, "", ""));
     snapshots.hash(state.content(),
-        hash -> ended(state, new StateHash(at, HashStatus.DONE, state.version(), hash)),
-        thrown -> ended(state, none(at, UserCode.threw("writeTo() of the logical state", thrown))));
+        hash -> ended(state, began, new StateHash(at, HashStatus.DONE, state.version(), hash)),
+        thrown -> ended(
+            state, began, none(at, UserCode.threw("writeTo() of the logical state", thrown))));
   }
 
-  private void ended(LogicalState state, StateHash result) {
+  private void ended(LogicalState state, long began, StateHash result) {
+    lastNanos = context.clock().nanos() - began;
     running--;
     keep(result);
     try {
       state.content().release();
     } catch (Throwable thrown) { // as above
-      log.warn(UserCode.threw("release() of the logical state", thrown));
+      context.log().warn(UserCode.threw("release() of the logical state", thrown));
     }
   }
 

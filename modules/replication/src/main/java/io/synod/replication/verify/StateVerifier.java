@@ -7,7 +7,6 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateComparison;
-import io.synod.api.replication.StateComparison.Verdict;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
@@ -38,12 +37,10 @@ public final class StateVerifier {
   private final Supplier<Collection<NodeId>> members;
   private final OwnHashes own;
   private final long timeoutNanos;
-  private final long everyNanos;
+  private final Consumer<StateComparison> results;
   /** The requests of this node whose entry is not applied yet, by their random number. */
   private final TreeMap<Long, Request> requests = new TreeMap<>();
   private final TreeMap<InstanceId, Check> checks = new TreeMap<>();
-  private Optional<StateComparison> difference = Optional.empty();
-  private long lastNanos;
   private final PeriodicTask collecting;
 
   private static final class Request {
@@ -63,8 +60,9 @@ public final class StateVerifier {
 
   private record Check(HashCollection answers, List<Consumer<StateComparison>> callers) {}
 
-  public StateVerifier(NodeContext context, Applier applier, LeaderForwarder forwarder,
-      Supplier<Collection<NodeId>> members, OwnHashes own) {
+  /** {@code results} gets each comparison, whichever node has asked for it. */
+  StateVerifier(NodeContext context, Applier applier, LeaderForwarder forwarder,
+      Supplier<Collection<NodeId>> members, OwnHashes own, Consumer<StateComparison> results) {
     this.context = context;
     this.collecting = Schedule.COLLECT_HASHES.asLongAs(
         this::isBusy, context.timers(), this::tick);
@@ -73,34 +71,16 @@ public final class StateVerifier {
     this.members = members;
     this.own = own;
     this.timeoutNanos = context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
-    this.everyNanos = context.settings().nanos(ReplicationSettings.VERIFY_EVERY);
+    this.results = results;
   }
 
-  /** This node's log is applied. Its entries caused no hashes, because nobody waits for them. */
-  public void start() {
-    applier.onVerify(this::onEntry);
-    lastNanos = context.clock().nanos();
-    if (everyNanos > 0) {
-      Schedule.VERIFY_STATES.next(context.timers(), everyNanos, this::regularly);
-    }
+  boolean leads() {
+    return forwarder.leader().equals(Optional.of(context.self()));
   }
 
-  /** The time counts from the last comparison, whichever node has asked for it. */
-  private void regularly() {
-    long now = context.clock().nanos();
-    if (now - lastNanos >= everyNanos) {
-      lastNanos = now;
-      if (!isBusy() && forwarder.leader().equals(Optional.of(context.self()))) {
-        verify(this::logIfIncomplete, failure -> context.log().warn(failure.getMessage()));
-      }
-    }
-    Schedule.VERIFY_STATES.next(context.timers(), lastNanos + everyNanos - now, this::regularly);
-  }
-
-  private void logIfIncomplete(StateComparison result) {
-    if (result.verdict() == Verdict.INCOMPLETE) {
-      context.log().warn(result.describe());
-    }
+  boolean isPossible() {
+    return Feature.STATE_COMPARISON.isIn(applier.logFormat()) && forwarder.open()
+        && members.get().contains(context.self());
   }
 
   /** Compares the states; calls one of the two functions, once. */
@@ -133,11 +113,11 @@ public final class StateVerifier {
     }
   }
 
-  private void onEntry(long number) {
-    lastNanos = context.clock().nanos();
+  void onEntry(long number) {
+    long now = context.clock().nanos();
     own.begin();
     Check check = checks.computeIfAbsent(applier.instance(), at -> new Check(
-        new HashCollection(at, members.get(), lastNanos, timeoutNanos), new ArrayList<>()));
+        new HashCollection(at, members.get(), now, timeoutNanos), new ArrayList<>()));
     Optional.ofNullable(requests.remove(number)).ifPresent(asked -> check.callers.add(asked.then));
     collecting.start();
   }
@@ -155,25 +135,19 @@ public final class StateVerifier {
 
   private void collect(InstanceId instance, long now) {
     Check check = checks.get(instance);
-    check.answers.add(context.self(), own.at(instance), now);
-    check.answers.result(now).ifPresent(result -> {
-      checks.remove(instance);
-      note(result);
-      check.callers.forEach(caller -> caller.accept(result));
-    });
+    add(context.self(), own.at(instance), now);
     check.answers.awaited().stream().filter(replica -> !replica.equals(context.self()))
         .forEach(replica -> context.effects().sendNow(replica, new RequestStateHash(instance)));
   }
 
-  private void note(StateComparison result) {
-    if (result.verdict() != Verdict.INCOMPLETE) {
-      difference = Optional.of(result).filter(found -> found.verdict() == Verdict.DIFFERENT);
-    }
-  }
-
-  /** The last difference that was found, until a comparison finds all states equal. */
-  public Optional<String> warning() {
-    return difference.map(StateComparison::describe);
+  private void add(NodeId from, StateHash answer, long now) {
+    Check check = checks.get(answer.instance());
+    check.answers.add(from, answer, now);
+    check.answers.result(now).ifPresent(result -> {
+      checks.remove(answer.instance());
+      results.accept(result);
+      check.callers.forEach(caller -> caller.accept(result));
+    });
   }
 
   /** A peer asks for a hash. */
@@ -183,9 +157,8 @@ public final class StateVerifier {
 
   /** A peer answers. */
   public void onAnswer(NodeId from, StateHash answer) {
-    Check check = checks.get(answer.instance());
-    if (check != null) {
-      check.answers.add(from, answer, context.clock().nanos());
+    if (checks.containsKey(answer.instance())) {
+      add(from, answer, context.clock().nanos());
     }
   }
 }

@@ -43,6 +43,7 @@ import io.synod.testkit.oracle.layer.WriteCommit;
 import io.synod.testkit.oracle.machine.Durability;
 import io.synod.testkit.oracle.machine.ExactlyOnce;
 import io.synod.testkit.oracle.machine.Linearizability;
+import io.synod.testkit.oracle.machine.NoDivergenceReported;
 import io.synod.testkit.oracle.machine.RejectedNotDone;
 import io.synod.testkit.oracle.machine.ReplicaDeterminism;
 import java.util.ArrayList;
@@ -129,6 +130,7 @@ public final class Oracles {
   /** What clients and their state machines observe. */
   private static void addClients(List<Observer> all, ViolationReporter reporter) {
     all.add(new ReplicaDeterminism(reporter));
+    all.add(new NoDivergenceReported(reporter));
     all.add(new ExactlyOnce(reporter));
     all.add(new RejectedNotDone(reporter));
     all.add(new Linearizability(reporter));

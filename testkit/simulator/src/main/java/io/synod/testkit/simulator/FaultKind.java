@@ -180,7 +180,9 @@ public enum FaultKind {
   /** The operator asks for changes that cannot work. */
   REFUSED_CHANGE,
   /** The operator changes to the quorums of a plugin that one member lacks. */
-  MISSING_PLUGIN;
+  MISSING_PLUGIN,
+  /** The operator rebuilds a replica from another one. Either may crash meanwhile. */
+  REBUILT_REPLICA;
 
   /** The name for the command line. */
   public String label() {

@@ -27,7 +27,8 @@ class OperatorTest {
   @ValueSource(strings = {"paxos", "cheap-paxos", "witness", "vertical-paxos", "sql"})
   void theProceduresOfTheManualWorkWithAStateOnDisk(String variant) {
     run(of(variant).stateOnDisk(true),
-        "trusted-status,rolling-restart,replaced-disks,restored-backup,forced-cluster");
+        "trusted-status,rolling-restart,replaced-disks,rebuilt-replica,restored-backup,"
+            + "forced-cluster");
   }
 
   @ParameterizedTest

@@ -39,6 +39,9 @@ import java.util.function.Supplier;
  * fail with one sentence that names the address; the cause is an IOException if no answer came.
  */
 public final class AdminClient {
+  /** The usual time limits: for what a node knows, and for what its log must decide. */
+  public static final Duration SHOW = Duration.ofSeconds(10);
+  public static final Duration CHANGE = Duration.ofMinutes(2);
   private static final int OK = 200;
   private static final int CONFLICT = 409;
   private static final Duration CONNECT = Duration.ofSeconds(5);

@@ -8,7 +8,8 @@ import picocli.CommandLine.ScopeType;
 /** Lets a command for a node act on the replica of one group at a host. */
 public final class GroupOption {
   @Option(names = "--group", paramLabel = "NAME", scope = ScopeType.INHERIT,
-      description = "at a host: the group; for snapshot and limits it must have a replica there")
+      description = "at a host: the group; for snapshot, rebuild and limits it must have a"
+          + " replica there")
   private String group;
 
   public boolean isGiven() {

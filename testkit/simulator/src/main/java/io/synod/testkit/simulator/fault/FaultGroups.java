@@ -59,6 +59,6 @@ public final class FaultGroups {
 
   /** The kinds that a run has only on request. */
   public static Set<FaultKind> ofOperator() {
-    return EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.MISSING_PLUGIN);
+    return EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.REBUILT_REPLICA);
   }
 }

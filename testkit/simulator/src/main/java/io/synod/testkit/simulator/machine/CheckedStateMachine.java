@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.machine;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.testkit.oracle.Command;
@@ -205,6 +206,13 @@ public final class CheckedStateMachine implements StateMachine {
       own = ByteBuffer.allocate(own.length + Long.BYTES).put(own).putLong(notes).array();
     }
     return SnapshotContent.prefixed(own, machine.snapshot(point()));
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    LogicalState inner = machine.logicalState(context).orElse(new LogicalState("none", out -> {}));
+    return Optional.of(new LogicalState(inner.version(), SnapshotContent.prefixed(
+        ByteBuffer.allocate(Long.BYTES).putLong(digest).array(), inner.content())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.machine;
 
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.testkit.oracle.AppliedResult;
@@ -154,6 +155,10 @@ final class WatchedMachine {
   SnapshotContent snapshot(Point at) {
     watcher.hashed(run, at, state(machine, at));
     return guarded("snapshot", at, machine::snapshot);
+  }
+
+  Optional<LogicalState> logicalState(StateMachine.Context context) {
+    return machine.logicalState(context);
   }
 
   void restore(Point at, byte[] snapshot) {

@@ -29,6 +29,7 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
         Patience.phase(FaultKind.TRUSTED_STATUS, run.faults(), new TrustedStatus(this)::run),
         repaired(FaultKind.ROLLING_RESTART, maintenance::restartAll),
         repaired(FaultKind.REPLACED_DISKS, maintenance::replaceAllDisks),
+        repaired(FaultKind.REBUILT_REPLICA, maintenance::rebuildOne),
         repaired(FaultKind.RESTORED_BACKUP, clusters::restore),
         repaired(FaultKind.FORCED_CLUSTER, clusters::force),
         repaired(FaultKind.EMPTIED_FOUNDER, data::emptyFounder),

@@ -1,0 +1,173 @@
+package io.synod.replication.apply;
+
+import io.synod.api.effect.AppliedValue;
+import io.synod.api.message.ReplicationMessage.ResultList;
+import io.synod.api.model.InstanceId;
+import io.synod.replication.log.LogDigests;
+import io.synod.replication.log.LogPosition;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * A running hash of the results, rejections and events since this replica has started or restored a
+ * snapshot. It is a sum, so that two replicas can compare any instances that both have applied,
+ * and no snapshot has to store it. The last instances are kept one by one. Loop thread only.
+ */
+public final class ResultHashes {
+  private static final int ENTRY_BYTES = 2;
+  /** Of later entries, only the instance is known. So an instance fits into any message. */
+  private static final int MAX_ENTRIES = 4 << 10;
+  private static final int LIST_BYTES = 32 << 10;
+  private static final int OBJECT_BYTES = 160;
+  private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+  private record Kept(ResultList.Hashes hashes, long sumAfter) {
+    int size() {
+      return OBJECT_BYTES + hashes.entries().length;
+    }
+  }
+
+  private final TreeMap<InstanceId, Kept> kept = new TreeMap<>();
+  private final LongSupplier maxBytes;
+  private long bytes;
+  private InstanceId origin = InstanceId.NONE;
+  private InstanceId last = InstanceId.NONE;
+  private long sum;
+  private InstanceId forgotten = InstanceId.NONE;
+  private long forgottenSum;
+  /** These three concern the instance that is being applied. */
+  private long open;
+  private byte[] entries = {};
+  private int length;
+
+  public ResultHashes(LongSupplier maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  void result(int index, byte[] result) {
+    add(index, LogDigests.hash(result));
+  }
+
+  void rejection(int index, String reason) {
+    add(index, ~LogDigests.hash(reason.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  void events(List<AppliedValue.Event> events) {
+    events.forEach(event -> add(event.index(), LogDigests.hash(event.bytes())));
+  }
+
+  private void add(int index, long hash) {
+    open = chained(open + index, hash);
+    int at = Math.min(index, MAX_ENTRIES) * ENTRY_BYTES;
+    length = Math.max(length, at + ENTRY_BYTES);
+    if (entries.length < length) {
+      entries = Arrays.copyOf(entries, 2 * length);
+    }
+    if (index < MAX_ENTRIES) {
+      long ofEntry = chained(entries[at] << Byte.SIZE ^ entries[at + 1] & 0xFF, hash);
+      entries[at] = (byte) (ofEntry >>> Byte.SIZE);
+      entries[at + 1] = (byte) ofEntry;
+    }
+  }
+
+  private static long chained(long before, long next) {
+    long mixed = (before * SPREAD ^ next) * SPREAD;
+    return mixed ^ mixed >>> Integer.SIZE;
+  }
+
+  /** That instance is applied. Its number counts, or two exchanged results would have one sum. */
+  void end(InstanceId instance) {
+    last = instance;
+    if (length > 0) {
+      long hash = chained(instance.number(), open);
+      sum += hash;
+      Kept next =
+          new Kept(new ResultList.Hashes(instance, hash, Arrays.copyOf(entries, length)), sum);
+      forgetAbove(maxBytes.getAsLong());
+      kept.put(instance, next);
+      bytes += next.size();
+      Arrays.fill(entries, 0, length, (byte) 0);
+      length = 0;
+      open = 0;
+    }
+  }
+
+  /** Gives memory back if there is less of it now. */
+  public void shrink() {
+    forgetAbove(maxBytes.getAsLong());
+  }
+
+  private void forgetAbove(long limit) {
+    while (bytes > limit) {
+      Kept oldest = kept.pollFirstEntry().getValue();
+      bytes -= oldest.size();
+      forgotten = oldest.hashes.instance();
+      forgottenSum = oldest.sumAfter;
+    }
+  }
+
+  /** A snapshot up to that instance has replaced the state. */
+  void beginAfter(InstanceId snapshot) {
+    forgetAbove(0);
+    origin = snapshot;
+    last = snapshot;
+    forgotten = snapshot;
+    sum = 0;
+    forgottenSum = 0;
+  }
+
+  /** The sum begins after this instance. */
+  public InstanceId origin() {
+    return origin;
+  }
+
+  public InstanceId last() {
+    return last;
+  }
+
+  /** The sum up to that instance; empty if that is not applied yet, or forgotten. */
+  public OptionalLong sumAt(InstanceId instance) {
+    if (instance.equals(origin)) {
+      return OptionalLong.of(0);
+    } else if (instance.before(forgotten) || last.before(instance)) {
+      return OptionalLong.empty();
+    }
+    Map.Entry<InstanceId, Kept> newest = kept.floorEntry(instance);
+    return OptionalLong.of(newest == null ? forgottenSum : newest.getValue().sumAfter);
+  }
+
+  /** Whether all applied instances after that one are still kept. */
+  public boolean keepsAllAfter(InstanceId instance) {
+    return !instance.before(forgotten);
+  }
+
+  /** As many of the kept instances after that one as fit into a message. */
+  public ResultList after(InstanceId instance) {
+    List<ResultList.Hashes> found = new ArrayList<>();
+    Iterator<Kept> later = kept.tailMap(instance, false).values().iterator();
+    for (int size = 0; size < LIST_BYTES && later.hasNext(); ) {
+      Kept next = later.next();
+      found.add(next.hashes);
+      size += next.size();
+    }
+    return new ResultList(InstanceId.max(instance, forgotten), found);
+  }
+
+  /** Names the first command that differs; empty if that instance is equal, or not kept. */
+  public Optional<String> differenceTo(ResultList.Hashes theirs) {
+    return Optional.ofNullable(kept.get(theirs.instance())).map(Kept::hashes)
+        .filter(own -> own.sum() != theirs.sum()).map(own -> {
+          int at = Arrays.mismatch(own.entries(), theirs.entries());
+          return at < 0 ? "a command of instance " + own.instance()
+              : "command " + new LogPosition(own.instance(), at / ENTRY_BYTES);
+        });
+  }
+}

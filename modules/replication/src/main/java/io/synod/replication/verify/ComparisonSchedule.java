@@ -1,0 +1,178 @@
+package io.synod.replication.verify;
+
+import io.synod.api.effect.Snapshots;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.replication.StateComparison;
+import io.synod.api.storage.SnapshotInfo;
+import io.synod.replication.apply.Applier;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Decides when the replicas compare their states without an operator. It sets no deadline, so it
+ * wakes no quiescent group. Loop thread only.
+ */
+final class ComparisonSchedule {
+  /** So many times its cost must pass for each comparison. */
+  private static final int PART_OF_TIME = 100;
+  /** For the entry, the messages, and the rounds of a group that would otherwise rest. */
+  private static final long FIXED_COST_NANOS = Duration.ofMillis(5).toNanos();
+  /** An estimate for a state that was never hashed, or has grown since. */
+  private static final long NANOS_PER_BYTE = 20;
+  /** Unused time is saved for so long, for groups that work in bursts. */
+  private static final long SAVED_NANOS = Durations.SELDOM;
+
+  private final NodeContext context;
+  private final Applier applier;
+  private final StateVerifier verifier;
+  private final OwnHashes own;
+  private final Snapshots snapshots;
+  private final Supplier<Collection<NodeId>> members;
+  private final long everyNanos;
+  /** Whether the operator has chosen the period, whatever it costs. */
+  private final boolean isFixed;
+  private Reason reason = Reason.NONE;
+  /** These three concern the last comparison, whichever node has asked for it. */
+  private InstanceId compared = InstanceId.NONE;
+  private List<NodeId> replicas = List.of();
+  private long lastNanos;
+  private long paidUntil;
+  private Map<NodeId, String> lastMissing = new TreeMap<>();
+
+  /** Why to compare, apart from commands; the most urgent one is last. */
+  private enum Reason { NONE, NEW_STATE_OF_PEER, RESULTS_DIFFER, MAY_BE_REPAIRED }
+
+  ComparisonSchedule(NodeContext context, Applier applier, StateVerifier verifier, OwnHashes own,
+      Snapshots snapshots, Supplier<Collection<NodeId>> members) {
+    this.context = context;
+    this.applier = applier;
+    this.verifier = verifier;
+    this.own = own;
+    this.snapshots = snapshots;
+    this.members = members;
+    this.everyNanos = context.settings().nanos(ReplicationSettings.VERIFY_EVERY);
+    this.isFixed = context.settings().has(ReplicationSettings.VERIFY_EVERY);
+  }
+
+  void start() {
+    lastNanos = now();
+    paidUntil = lastNanos - SAVED_NANOS;
+    if (isFixed && everyNanos > 0) {
+      Schedule.VERIFY_STATES.next(context.timers(), everyNanos, this::atFixedRate);
+    }
+  }
+
+  private void atFixedRate() {
+    long now = now();
+    if (now - lastNanos >= everyNanos) {
+      lastNanos = now;
+      if (!verifier.isBusy() && verifier.leads()) {
+        verifier.verify(result -> {
+          if (result.verdict() == StateComparison.Verdict.INCOMPLETE) {
+            context.log().warn(result.describe());
+          }
+        }, failure -> context.log().warn(failure.getMessage()));
+      }
+    }
+    Schedule.VERIFY_STATES.next(context.timers(), lastNanos + everyNanos - now, this::atFixedRate);
+  }
+
+  /** A peer has replayed its log or restored a snapshot. */
+  void peerHasNewState() {
+    raise(Reason.NEW_STATE_OF_PEER);
+  }
+
+  void resultsDiffer(InstanceId upTo) {
+    if (compared.before(upTo) && everyNanos > 0) {
+      raise(Reason.RESULTS_DIFFER);
+    }
+  }
+
+  /** This replica knows of a difference that may have ended. It asks also if it does not lead. */
+  void mayBeRepaired() {
+    raise(Reason.MAY_BE_REPAIRED);
+  }
+
+  private void raise(Reason other) {
+    reason = other.compareTo(reason) > 0 ? other : reason;
+  }
+
+  /** An entry of the log has begun a comparison. */
+  void begun() {
+    reason = Reason.NONE;
+    compared = applier.instance();
+    replicas = List.copyOf(members.get());
+    lastNanos = now();
+  }
+
+  /** Counts the cost of a comparison. Those of an operator leave no debt. */
+  void ended() {
+    long saved = Math.max(0, now() - paidUntil - price());
+    paidUntil = now() - Math.min(saved, SAVED_NANOS);
+  }
+
+  /** Called every second. */
+  void check() {
+    if (isUrgent() || now() - lastNanos >= everyNanos && isWorthIt()) {
+      compare();
+    }
+  }
+
+  /** The group is about to quiesce, so this may be the last chance for long. */
+  void beforeRest() {
+    if (isUrgent() || isWorthIt()) {
+      compare();
+    }
+  }
+
+  private boolean isUrgent() {
+    return reason == Reason.MAY_BE_REPAIRED || reason == Reason.RESULTS_DIFFER && verifier.leads();
+  }
+
+  /** On a full disk, the view would keep deleted files. */
+  private boolean isWorthIt() {
+    return !isFixed && verifier.leads() && hasChanged() && now() - paidUntil >= price()
+        && !snapshots.isDiskFull();
+  }
+
+  private boolean hasChanged() {
+    boolean hasCommands = !applier.lastCommand().equals(InstanceId.NONE)
+        && !applier.lastCommand().before(compared);
+    return members.get().size() > 1 && (hasCommands || reason != Reason.NONE)
+        || !members.get().containsAll(replicas);
+  }
+
+  /** The time that pays for one comparison. The groups of a host share one processor. */
+  private long price() {
+    long bytes = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
+    long cost = FIXED_COST_NANOS + Math.max(own.lastNanos(), bytes * NANOS_PER_BYTE);
+    return (long) (PART_OF_TIME * (cost / snapshots.logShare()));
+  }
+
+  /** After a failure the reason stays, and the status says why the log stands still. */
+  private void compare() {
+    if (!verifier.isBusy() && verifier.isPossible() && own.areOffered()) {
+      verifier.verify(this::logNewGaps, failure -> {});
+    }
+  }
+
+  private void logNewGaps(StateComparison result) {
+    if (!result.missing().isEmpty() && !result.missing().equals(lastMissing)) {
+      context.log().info(result.describe());
+    }
+    lastMissing = result.missing();
+  }
+
+  private long now() {
+    return context.clock().nanos();
+  }
+}
