@@ -38,6 +38,7 @@ class AlertRulesTest {
       "SynodMemberBehind", Map.of("synod_peer_lag.*", "20000+0"),
       "SynodSlowDisk", Map.of("synod_journal_force_seconds_bucket.le=.[1-9+][^E]*", "9999+100"),
       "SynodDiskSpace", Map.of("synod_disk_free_bytes", 3 * GIB + "+0"),
+      "SynodReplicasDiffer", Map.of("synod_divergence", "1+0"),
       "SynodSnapshotMissing", Map.of("synod_snapshot_problem", "1+0"),
       "SynodCertificateEnds", Map.of("synod_certificate_remaining_seconds", "86400-60"),
       "SynodHeap", Map.of("jvm_gc_live_data_size_bytes", 1000 * GIB + "+0"));

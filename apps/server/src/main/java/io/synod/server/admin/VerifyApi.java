@@ -22,7 +22,7 @@ final class VerifyApi {
     NodeId wanted = NodeId.of(request.parameter("node"));
     NodeId source = NodeId.of(request.parameter("from"));
     return node.status().thenCompose(status -> {
-      NodeId process = node.groupName().flatMap(any -> ReplicaName.of(status.node()))
+      NodeId process = ReplicaName.of(status.node()).filter(any -> node.groupName().isPresent())
           .map(ReplicaName::host).orElse(status.node());
       if (!wanted.equals(process) && !wanted.equals(status.node())) {
         throw new IllegalArgumentException("this is " + process + ", so nothing was changed: send"
