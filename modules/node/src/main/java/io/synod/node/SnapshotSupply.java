@@ -16,6 +16,7 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.verify.DivergenceChecks;
+import java.util.List;
 
 /**
  * Decides which snapshots the peers of this replica get: a new one for a {@link Rebuild}, and none
@@ -23,6 +24,7 @@ import io.synod.replication.verify.DivergenceChecks;
  * for each plugin. Loop thread only.
  */
 final class SnapshotSupply {
+  private final ProtocolStack layers;
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final Snapshots snapshots;
@@ -31,6 +33,7 @@ final class SnapshotSupply {
   private final SnapshotPolicy policy;
 
   SnapshotSupply(ProtocolStack layers, Replication replication, SnapshotPolicy policy) {
+    this.layers = layers;
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.snapshots = layers.snapshots();
@@ -43,15 +46,28 @@ final class SnapshotSupply {
   boolean admits(NodeId from, BroadcastMessage message) {
     if (message instanceof FetchSnapshotChunk m) {
       return checks.isSound(m.last());
-    } else if (message instanceof FetchDecisions m) {
-      return checks.isSound(newest()) || !m.from().before(broadcast.firstIndex())
-          || snapshots.archive().has(m.from());
+    } else if (message instanceof FetchDecisions m && !checks.isSound(newest())
+        && m.from().before(broadcast.firstIndex()) && !snapshots.archive().has(m.from())) {
+      giveWayFor(from);
+      return false;
     } else if (message instanceof FetchSnapshot m
         && !(m.after().before(newest()) && checks.isSound(newest()))) {
       prepare(from, m.after());
       return false;
     }
     return true;
+  }
+
+  /** A node that joins hears only from the leader, so it can ask nobody else. */
+  private void giveWayFor(NodeId peer) {
+    List<NodeId> candidates = layers.election().candidates().stream().sorted().toList();
+    if (broadcast.leading() && isOutvoted() && !candidates.isEmpty()
+        && !layers.configurations().learners().contains(peer)) {
+      NodeId successor = candidates.get(context.random().nextInt(candidates.size()));
+      context.log().info("handing leadership to " + successor + ", because " + peer
+          + " needs a snapshot, and the state of this replica differs from that of a majority");
+      layers.election().transferTo(successor);
+    }
   }
 
   /** The peer repeats its request. A snapshot is known by its instance, so it needs a later one. */

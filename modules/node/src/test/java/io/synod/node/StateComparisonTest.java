@@ -3,151 +3,26 @@ package io.synod.node;
 import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
-import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.message.Message;
+import io.synod.api.effect.Snapshots;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.StateHash;
-import io.synod.api.model.Incarnation;
-import io.synod.api.model.NodeId;
-import io.synod.api.plugin.Settings;
+import io.synod.api.model.InstanceId;
+import io.synod.api.node.Divergence;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateComparison.Verdict;
-import io.synod.api.storage.DurableRecord;
-import io.synod.api.storage.SnapshotContent;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.testkit.fake.FakeSnapshots;
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.ListMachine;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Three replicas and a node that is no member compare their states, in virtual time. */
-class StateComparisonTest {
-  private static final NodeId OUTSIDER = NodeId.of("n4");
-
-  private final Map<NodeId, Node> nodes = new TreeMap<>();
-  private final Set<NodeId> stopped = new TreeSet<>();
-  private final List<StateComparison> results = new ArrayList<>();
-  private final List<RuntimeException> failures = new ArrayList<>();
-  private Settings settings = Settings.DEFAULTS.with(
-      ReplicationSettings.REQUEST_TIMEOUT, Duration.ofSeconds(3));
-  private UnaryOperator<Message> onTheWay = message -> message;
-
-  private static final class Machine extends ListMachine {
-    private String version = "1";
-    private String damage = "";
-    private UnaryOperator<Optional<LogicalState>> fault = state -> state;
-    private int views;
-    private int released;
-
-    @Override
-    public Optional<LogicalState> logicalState(Context context) {
-      views++;
-      byte[] content = bytes(history() + damage);
-      return fault.apply(Optional.of(new LogicalState(version, new SnapshotContent() {
-        @Override
-        public void writeTo(OutputStream out) throws IOException {
-          out.write(content);
-        }
-
-        @Override
-        public void release() {
-          released++;
-        }
-      })));
-    }
-  }
-
-  private final class Node {
-    private final NodeId id;
-    private final List<DurableRecord> journal = new ArrayList<>();
-    private LayerHarness harness;
-    private Machine machine;
-    private NodeCore core;
-
-    Node(NodeId id) {
-      this.id = id;
-    }
-
-    void start() {
-      harness = new LayerHarness(id, new Incarnation(id.name().hashCode()));
-      machine = new Machine();
-      core = RealLayers.core(harness.context(settings), true, machine, new FakeSnapshots());
-      journal.forEach(core::recover);
-      core.start(journal.isEmpty());
-    }
-
-    void turn() {
-      harness.advance(5);
-      core.endOfTurn();
-      journal.addAll(harness.takePersisted());
-      harness.forced();
-      for (LayerHarness.Sent sent : harness.takeSent()) {
-        if (!stopped.contains(sent.to())) {
-          nodes.get(sent.to()).core.onMessage(id, onTheWay.apply(sent.message()));
-        }
-      }
-    }
-  }
-
-  private void start() {
-    List.of(N1, N2, N3, OUTSIDER).forEach(id -> nodes.put(id, new Node(id)));
-    nodes.values().forEach(Node::start);
-    run(2000);
-  }
-
-  /** Commands arrive all the time, so the states are equal only at equal positions. */
-  private void run(int millis) {
-    for (int i = 0; i < millis / 5; i++) {
-      if (i % 20 == 0) {
-        nodes.get(N1).core.machine().submit(bytes("command"), outcome -> {});
-      }
-      nodes.values().stream().filter(node -> !stopped.contains(node.id)).forEach(Node::turn);
-    }
-  }
-
-  private Machine machine(NodeId id) {
-    return nodes.get(id).machine;
-  }
-
-  private Optional<String> warning(NodeId id) {
-    return nodes.get(id).core.report().status().warning().filter(text -> text.contains("states"));
-  }
-
-  private void ask(NodeId id) {
-    results.clear();
-    nodes.get(id).core.replication().verifier().verify(results::add, failures::add);
-    run(4000);
-  }
-
-  private StateComparison compare() {
-    ask(N2);
-    assertThat(failures).isEmpty();
-    assertThat(results).hasSize(1);
-    return results.get(0);
-  }
-
-  private String refusal(NodeId id) {
-    ask(id);
-    assertThat(results).isEmpty();
-    assertThat(failures).hasSize(1);
-    return failures.get(0).getMessage();
-  }
-
+class StateComparisonTest extends ComparingNodes {
   @Test
   void equalStatesHaveEqualHashesWhileCommandsArrive() {
     start();
@@ -245,6 +120,79 @@ class StateComparisonTest {
 
     assertThat(machine(N3).views).isEqualTo(3);
     assertThat(warning(N3).orElseThrow()).contains("[n2]");
+  }
+
+  @Test
+  void byDefaultStatesAreComparedOnlyWhileTheyChange() {
+    start();
+    machine(N2).damage = "!";
+    run(11_000);
+    assertThat(status(N2).divergence()).isEqualTo(Divergence.OWN_STATE);
+    assertThat(status(N3).divergence()).isEqualTo(Divergence.STATES);
+
+    idle = true;
+    run(22_000);
+    InstanceId decided = status(N1).decided();
+    run(22_000);
+
+    assertThat(status(N1).decided()).isEqualTo(decided);
+  }
+
+  @Test
+  void anExpensiveStateIsComparedLessOften() {
+    start();
+    nodes.get(N1).snapshots.write(
+        status(N1).applied(), out -> out.write(new byte[20 << 20]), Snapshots.Writing.NOBODY);
+    nodes.get(N1).snapshots.written();
+
+    run(60_000);
+
+    assertThat(machine(N3).views).as("0.4 s each, of 1 % of this minute and a saved one")
+        .isEqualTo(2);
+  }
+
+  @Test
+  void nothingIsComparedIfThatIsTurnedOff() {
+    settings = settings.with(ReplicationSettings.VERIFY_EVERY, Duration.ZERO);
+    start();
+
+    run(12_000);
+
+    assertThat(machine(N3).views).isZero();
+  }
+
+  @Test
+  void withoutALogicalStateTheLogGetsNoEntry() {
+    start();
+    machine(N1).fault = state -> Optional.empty();
+
+    run(12_000);
+
+    assertThat(machine(N3).views).isZero();
+  }
+
+  @Test
+  void onlyAMajorityOfAllReplicasOutvotesOne() {
+    start();
+    machine(N2).damage = "!";
+    machine(N3).damage = "?";
+
+    compare();
+
+    assertThat(List.of(N1, N2, N3)).allMatch(id -> status(id).divergence() == Divergence.STATES);
+  }
+
+  @Test
+  void aStateThatIsEqualAgainGetsANewSnapshot() {
+    start();
+    machine(N3).damage = "!";
+    compare();
+    assertThat(nodes.get(N3).snapshots.writing()).isFalse();
+
+    machine(N3).damage = "";
+    compare();
+
+    assertThat(nodes.get(N3).snapshots.writing()).isTrue();
   }
 
   @Test

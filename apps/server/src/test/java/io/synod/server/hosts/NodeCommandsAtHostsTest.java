@@ -57,6 +57,24 @@ class NodeCommandsAtHostsTest {
   }
 
   @Test
+  void thePreferredLeaderOfAGroupOnDiskIsRebuiltAtItsHost() throws Exception {
+    try (OperatedHosts hosts =
+        new OperatedHosts(directory, 3, "synod.kv.shards = 1", "synod.kv.state = disk")) {
+      hosts.ask("SET", "a", "0");
+      hosts.run(0, "leader", "transfer", "h0", "--group", "shard-0");
+      hosts.run(0, "backup", "--force", "--group", "shard-0", directory.resolve("h0.gz"));
+
+      assertThat(hosts.run(1, "rebuild", "h1", "--from", "h2", "--group", "shard-0"))
+          .contains("this is h0");
+      assertThat(hosts.run(0, "rebuild", "h0", "--from", "h2", "--group", "shard-0"))
+          .contains("h0 has the state of h2");
+
+      hosts.run(0, "verify");
+      assertThat(hosts.ask("GET", "a")).isEqualTo("0");
+    }
+  }
+
+  @Test
   void aHostKeepsItsDataThroughConversionsAndALostSnapshotIsFound() throws Exception {
     try (OperatedHosts hosts = new OperatedHosts(directory, 1, "synod.kv.shards = 2",
         "synod.kv.state = disk", "synod.kv.shard-variant = vertical-paxos")) {
