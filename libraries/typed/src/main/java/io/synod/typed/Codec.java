@@ -102,11 +102,12 @@ final class Codec {
     kryo.register(Undeclared.class, new ValueSerializer(Undeclared.codec(values)), UNDECLARED);
     results.put(Announcement.class, values.of(Integer.class));
     types.numbers().forEach((number, type) -> register(types, type, FIRST_OF_APPLICATION + number));
-    if (types.numbers().containsValue(Transactions.class)) {
-      for (int i = 0; i < Extensions.TYPES.size(); i++) {
-        register(types, Extensions.TYPES.get(i), FIRST_OF_TRANSACTIONS + i);
-      }
-    }
+    List<Class<?>> extensions = types.numbers().containsValue(Transactions.class)
+        ? Extensions.TYPES : types.later().map(any -> Extensions.STORED).orElse(List.of());
+    extensions.forEach(
+        type -> register(types, type, FIRST_OF_TRANSACTIONS + Extensions.TYPES.indexOf(type)));
+    types.later().ifPresent(
+        layout -> new LaterTypes(layout, values).addTo(kryo, FIRST_OF_APPLICATION));
   }
 
   private void register(Types<?> types, Class<?> type, int number) {
@@ -293,12 +294,20 @@ final class Codec {
   }
 
   /**
-   * The result of a command or query, without the fields of later versions than the active one.
+   * The result of a command, without the fields of later versions than the active one.
    * Does not throw, because the command has taken effect.
    */
   byte[] encodeResult(Object request, Object result, int active, Repertoire allowed) {
+    return encodeReply(request, result, active, encoder.restart(active, allowed));
+  }
+
+  /** The same for the answer to a query, which nobody stores or compares. */
+  byte[] encodeAnswer(Object query, Object answer, int active) {
+    return encodeReply(query, answer, active, encoder.restart(active, Repertoire.FULL));
+  }
+
+  private byte[] encodeReply(Object request, Object result, int active, Encoder out) {
     kryo.setMaxDepth(MAX_DEPTH);
-    Encoder out = encoder.restart(active, allowed);
     if (result == null) {
       out.writeByte(NULL);
       return out.take();
@@ -330,6 +339,10 @@ final class Codec {
   /** The answer to a query that a {@link Guard} does not allow now. */
   byte[] encodeHeldBack(String reason) {
     return withoutResult(HELD_BACK, reason);
+  }
+
+  static boolean hasValue(byte[] result) {
+    return result.length > 0 && result[0] == VALUE;
   }
 
   static boolean isHeldBack(byte[] answer) {
@@ -368,7 +381,7 @@ final class Codec {
               new String(in.block(), StandardCharsets.UTF_8));
       }
     } catch (KryoException | IllegalArgumentException | DateTimeException e) {
-      throw new ResultNotEncodedException("a newer release of the application wrote it, or " + e);
+      throw new ResultNotEncodedException("this client cannot read it: " + e.getMessage());
     }
   }
 }

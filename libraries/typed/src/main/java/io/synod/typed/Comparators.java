@@ -30,8 +30,12 @@ final class Comparators {
     int number = in.readByteUnsigned();
     if (number > 0 && number <= OF_JDK.size()) {
       return OF_JDK.get(number - 1);
-    } else if (number == 0 && in.object() instanceof Comparator<?> order) {
+    }
+    Object own = number == 0 ? in.object() : null;
+    if (own instanceof Comparator<?> order) {
       return order;
+    } else if (own instanceof Unknown) {
+      return OF_JDK.get(0); // the collection stays empty, and is left out
     }
     throw new KryoException("no comparator");
   }

@@ -15,6 +15,10 @@ class Decoder extends Input {
   private final int logFormat;
   private final Repertoire allowed;
   private int version = 1;
+  private boolean leavesOut;
+  private boolean hasLeftOut;
+  /** The last one. A value is complete if this has not changed while it was read. */
+  private Unknown unknown;
 
   Decoder(Kryo kryo, byte[] bytes) {
     this(kryo, bytes, Feature.HIGHEST_LEVEL, Repertoire.FULL);
@@ -37,6 +41,45 @@ class Decoder extends Input {
     return value;
   }
 
+  /** Passes a field of a later version. It is decoded, because a known field may share a part. */
+  final void leaveOut(ValueCodec field) {
+    final boolean outer = leavesOut;
+    final Unknown before = unknown;
+    leavesOut = true;
+    hasLeftOut = true;
+    field.read(this);
+    leavesOut = outer;
+    unknown = before;
+  }
+
+  /** Stands in for a value that this release cannot make. Throws unless that is left out. */
+  final Unknown unknown(String what) {
+    if (!leavesOut) {
+      throw new KryoException(Unknown.advice(what));
+    }
+    unknown = new Unknown(what);
+    return unknown;
+  }
+
+  /** The same for a record that the constructor of this release refuses. */
+  final Unknown refused(RefusedByApplicationException refusal) {
+    if (!leavesOut) {
+      throw refusal;
+    }
+    return unknown("a value for which " + refusal.getMessage());
+  }
+
+  /** Null if there is none. */
+  final Unknown lastUnknown() {
+    return unknown;
+  }
+
+  /** Whether all has been known since {@link #lastUnknown} returned that. */
+  @SuppressWarnings("ReferenceEquality") // equal ones may follow each other
+  final boolean isCompleteSince(Unknown before) {
+    return unknown == before;
+  }
+
   String text() {
     int size = size();
     position += size;
@@ -57,15 +100,18 @@ class Decoder extends Input {
 
   @SuppressWarnings("unchecked") // it is new and empty
   Object collection(Container kind, ValueCodec element) {
+    final Unknown before = unknown;
     Collection<Object> elements = (Collection<Object>) create(kind);
     ValueCodec codec = takes(Encoder.WITH_NULLS) ? element.orNull() : element;
     int count = size();
     for (int left = count; left > 0; left--) {
       Object next = codec.read(this);
       try {
-        elements.add(next);
+        if (isCompleteSince(before)) {
+          elements.add(next);
+        }
       } catch (RuntimeException e) {
-        throw notComparable(next, e);
+        refused(notComparable(next, e));
       }
     }
     filled(count, elements.size());
@@ -74,6 +120,7 @@ class Decoder extends Input {
 
   @SuppressWarnings("unchecked") // as above
   Object map(Container kind, ValueCodec key, ValueCodec value) {
+    final Unknown before = unknown;
     Map<Object, Object> map = (Map<Object, Object>) create(kind);
     boolean nulls = takes(Encoder.WITH_NULLS);
     ValueCodec keys = nulls ? key.orNull() : key;
@@ -83,10 +130,15 @@ class Decoder extends Input {
       Object next = keys.read(this);
       Object mapped = values.read(this);
       try {
-        map.put(next, mapped);
+        if (isCompleteSince(before)) {
+          map.put(next, mapped);
+        }
       } catch (RuntimeException e) {
-        throw notComparable(next, e);
+        refused(notComparable(next, e));
       }
+    }
+    if (hasLeftOut && map.size() < count && isCompleteSince(before)) {
+      unknown("keys that differ only in a field"); // an entry would be lost
     }
     filled(count, map.size());
     return map;
@@ -112,7 +164,7 @@ class Decoder extends Input {
     }
   }
 
-  private static KryoException notComparable(Object key, RuntimeException thrown) {
+  private static RefusedByApplicationException notComparable(Object key, RuntimeException thrown) {
     return new RefusedByApplicationException(
         "the comparison", key == null ? Void.class : key.getClass(), thrown);
   }

@@ -1,7 +1,6 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
@@ -34,6 +33,10 @@ final class EnumSerializer extends Serializer<Object> {
     return fields;
   }
 
+  static String constant(Class<?> type, long position) {
+    return "constant number " + (position + 1) + " of " + type.getSimpleName();
+  }
+
   @Override
   public void write(Kryo kryo, Output output, Object value) {
     int position = ((Enum<?>) value).ordinal();
@@ -45,7 +48,7 @@ final class EnumSerializer extends Serializer<Object> {
   public Object read(Kryo kryo, Input input, Class<?> type) {
     int position = input.readVarInt(true);
     if (position < 0 || position >= constants.length) {
-      throw new KryoException(type + " with the position " + position);
+      return ((Decoder) input).unknown(constant(type, position));
     }
     ((Decoder) input).uses(since.get(position));
     return constants[position];

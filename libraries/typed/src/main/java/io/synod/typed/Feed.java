@@ -13,11 +13,14 @@ import java.util.function.Supplier;
 /**
  * The changes of one group, in their order and without a gap; see {@link StateClient#feed}. It
  * holds nothing that must be closed. For one thread at a time.
+ *
+ * <p>It leaves out the fields of later versions of the application. It never skips a change: at a
+ * command, an event or a constant that this release lacks, it fails as {@code REFUSED}.
  */
 public final class Feed {
   private static final int PAGE_BYTES = 1 << 20;
 
-  private final Types<?> types;
+  private final Replies replies;
   private final Supplier<ClusterAccess> group;
   private Position position;
 
@@ -43,7 +46,7 @@ public final class Feed {
   }
 
   Feed(Types<?> types, Supplier<ClusterAccess> group, Position after) {
-    this.types = types;
+    this.replies = new Replies(types, (mode, least, query) -> group.get().read(mode, least, query));
     this.group = group;
     this.position = Objects.requireNonNull(after, "after");
   }
@@ -71,11 +74,22 @@ public final class Feed {
 
   private Change decode(AppliedCommand applied) {
     try {
+      return decode(replies.types(), applied);
+    } catch (QueryFailedException e) {
+      return Replies.await(
+          replies.again(applied.position().instance(), e, () -> decode(replies.types(), applied)),
+          why -> new QueryFailedException(true, why));
+    }
+  }
+
+  private static Change decode(Types<?> types, AppliedCommand applied) {
+    try {
       return new Change(
           applied.position(), applied.timeMillis(), types.command(applied), types.events(applied));
     } catch (IllegalArgumentException e) {
       throw new QueryFailedException(false, "update this consumer, because it cannot read the"
-          + " change at " + applied.position() + ": " + e.getMessage());
+          + " change at " + applied.position() + ": "
+          + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
   }
 

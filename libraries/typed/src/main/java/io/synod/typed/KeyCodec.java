@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -37,7 +38,12 @@ record KeyCodec(
     Class<?> type = MethodType.methodType(ValueCodecs.raw(declared)).wrap().returnType();
     if (type.isEnum()) {
       Object[] constants = type.getEnumConstants();
-      return number(type, Short.BYTES, key -> ((Enum<?>) key).ordinal(), n -> constants[(int) n]);
+      return number(type, Short.BYTES, key -> ((Enum<?>) key).ordinal(), n -> {
+        if (n >= constants.length) {
+          throw new KryoException(Unknown.advice(EnumSerializer.constant(type, n)));
+        }
+        return constants[(int) n];
+      });
     }
     return type.isRecord() ? record(type) : switch (type.getTypeName()) {
       case "java.lang.Long" -> number(Long.class, Long.BYTES, n -> n, n -> n);

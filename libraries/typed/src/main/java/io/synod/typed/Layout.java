@@ -37,6 +37,15 @@ public final class Layout {
     return types.layout();
   }
 
+  /** All that the bytes of the active version can have, also {@link Extension}s. */
+  static Layout forClients(Types<?> types, int active) {
+    ValueCodecs values = types.use(Codec::values);
+    SortedMap<Integer, TypeLayout> all = new TreeMap<>();
+    of(types).types.values().stream().filter(type -> type.since() <= active).forEach(type ->
+        all.put(type.number(), type.asSent(types.numbers().get(type.number()), values, active)));
+    return new Layout(active, all);
+  }
+
   static Layout compute(Types<?> types) {
     ValueCodecs values = types.use(Codec::values);
     SortedMap<Integer, TypeLayout> all = new TreeMap<>();

@@ -26,6 +26,7 @@ final class RecordSerializer extends Serializer<Object> {
   private int first;
   /** The number of fields that are no {@link Extension}; -1 if the record itself is one. */
   private final int declared;
+  private List<ValueCodec> later = List.of();
 
   /** Throws an {@link IllegalArgumentException} that names the field whose type is not possible. */
   RecordSerializer(Class<?> type, ValueCodecs codecs) {
@@ -59,6 +60,11 @@ final class RecordSerializer extends Serializer<Object> {
 
   List<RecordField> fields() {
     return fields;
+  }
+
+  /** From now on these fields may follow, and are not passed to the constructor. */
+  void leaveOut(List<ValueCodec> laterFields) {
+    later = laterFields;
   }
 
   /** The version that added a type, field or constant. */
@@ -110,13 +116,14 @@ final class RecordSerializer extends Serializer<Object> {
   private Object readFields(Decoder in, Class<?> type) {
     boolean nulls = in.takes(Encoder.WITH_NULLS);
     int count = in.readVarInt(true);
-    if (count < first || count > fields.size()) {
+    if (count < first || count > fields.size() + later.size()) {
       throw new KryoException(type.getSimpleName() + " with " + count + " fields, where this"
           + " release has " + fields.stream().map(RecordField::name).toList());
     } else if (count > declared) {
       in.usesExtension();
     }
     in.uses(since);
+    final Unknown before = in.lastUnknown();
     Object[] values = new Object[fields.size()];
     for (int i = 0; i < values.length; i++) {
       RecordField field = fields.get(i);
@@ -127,7 +134,20 @@ final class RecordSerializer extends Serializer<Object> {
         values[i] = field.codec().empty().get();
       }
     }
-    Object record = create(values);
+    for (int i = 0; i < count - values.length; i++) {
+      in.leaveOut(nulls ? later.get(i).orNull() : later.get(i));
+    }
+    return in.isCompleteSince(before)
+        ? created(in, values, Math.min(count, values.length)) : in.lastUnknown();
+  }
+
+  private Object created(Decoder in, Object[] values, int count) {
+    Object record;
+    try {
+      record = create(values);
+    } catch (RefusedByApplicationException e) {
+      return in.refused(e);
+    }
     for (int i = 0; i < count; i++) {
       in.created(record, fields.get(i), values[i]);
     }

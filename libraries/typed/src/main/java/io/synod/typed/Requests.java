@@ -8,6 +8,7 @@ import io.synod.typed.CommandFailedException.Effect;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 
@@ -35,16 +36,17 @@ public final class Requests {
       boolean early = rejected.detail().contains(Codec.MALFORMED)
           && types.use(codec -> codec.needsOrdinaryValues(command));
       throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail() + (early
-          ? ". A collection or date in a generic field needs level "
-              + Feature.ORDINARY_VALUES.level() + ": see 'synod upgrade status'" : ""));
+          ? ". " + Feature.ORDINARY_VALUES.refusal("A collection or date in a generic field")
+          : ""));
     }
     throw new CommandFailedException(
         Effect.UNKNOWN, null, ((Outcome.Indeterminate) outcome).detail());
   }
 
-  /** The same for the bytes of {@link Execution#encodeResult}. */
-  public static <R> R result(TypedClient<?> client, Command<?, R> command, byte[] encoded) {
-    return result(client.types(), command, new Outcome.Applied(InstanceId.NONE, encoded));
+  /** As {@link Replies#result}, for the bytes of {@link Execution#encodeResult}. */
+  public static <R> CompletableFuture<R> result(
+      TypedClient<?> client, Command<?, R> command, byte[] encoded) {
+    return client.replies().result(command, new Outcome.Applied(InstanceId.NONE, encoded));
   }
 
   /** Throws a {@link QueryFailedException} if the outcome has no answer. */

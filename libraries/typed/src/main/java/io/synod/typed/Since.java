@@ -13,7 +13,8 @@ import java.lang.annotation.Target;
  *
  * <p>All replicas reject commands that contain something newer than the active version, also the
  * replicas that could apply them. They leave newer fields out of results, answers and events, and
- * emit no newer events. A version becomes active when all replicas run it.
+ * emit no newer events. A version becomes active when all replicas run it. From then on,
+ * clients of earlier versions leave its fields out of what they read.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})

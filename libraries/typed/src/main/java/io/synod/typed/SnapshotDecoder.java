@@ -19,10 +19,12 @@ class SnapshotDecoder extends Decoder {
   private Object tagged(IntFunction<Object> content) {
     int tag = readByte();
     if (tag == SnapshotEncoder.REFERENCE) {
-      return shared(objects.get(readVarInt(true)));
+      Object earlier = objects.get(readVarInt(true));
+      return earlier instanceof Unknown lacking ? unknown(lacking.what()) : shared(earlier);
     }
+    Unknown before = lastUnknown();
     Object value = content.apply(tag);
-    objects.add(value);
+    objects.add(isCompleteSince(before) ? value : lastUnknown());
     return value;
   }
 

@@ -209,6 +209,7 @@ public final class StateClient<S> implements AutoCloseable {
    * @param wanted names the receivers, as in {@code copy -> copy.table(Bank::accounts, map::put)}
    * @return the changes that follow that state
    * @throws RequestFailedException discard what the receivers have got
+   * @throws IllegalArgumentException if the state needs a record or constant that the types lack
    */
   public Feed copy(UnaryOperator<StateCopy<S>> wanted) throws RequestFailedException {
     ClusterAccess group = clients.access(onlyGroup());

@@ -41,6 +41,9 @@ public final class StateCopy<S> {
   private record Wanted<S>(
       Function<S, ? extends Table<?, ?>> field, BiConsumer<Object, Object> each) {}
 
+  /** The state record, and the types that can read it and its tables. */
+  private record Fields<S>(Types<S> types, S state) {}
+
   private StateCopy(Types<S> types, Consumer<S> fields, List<Wanted<S>> tables) {
     this.types = types;
     this.fields = fields;
@@ -71,7 +74,8 @@ public final class StateCopy<S> {
    * exactly the commands that the copy lacks.
    *
    * @throws IOException as a {@link StateStream} does: discard what the receivers have got
-   * @throws IllegalArgumentException if the state is not of these types, or of a later version
+   * @throws IllegalArgumentException if the state is not of these types, or needs a record or a
+   *     constant that they lack. Fields of later versions are left out
    */
   public Position read(StateStream.Source source) throws IOException {
     try (StateStream in = StateStream.open(source)) {
@@ -82,9 +86,10 @@ public final class StateCopy<S> {
 
   /** The same from a stream that the caller has opened, and closes. */
   public void readFrom(InputStream in) throws IOException {
-    S state = readFields(in);
+    Fields<S> read = readFields(in);
+    S state = read.state;
     fields.accept(state);
-    Tables inHeap = new Tables(types, state, Optional.empty(), Tables.Source.SNAPSHOT);
+    Tables inHeap = new Tables(read.types, state, Optional.empty(), Tables.Source.SNAPSHOT);
     List<BiConsumer<byte[], byte[]>> receivers = tables.stream()
         .map(wanted -> wanted.field.apply(state).place().decoding(wanted.each)).toList();
     BiConsumer<byte[], byte[]> all =
@@ -99,23 +104,29 @@ public final class StateCopy<S> {
     }
   }
 
-  private S readFields(InputStream in) throws IOException {
+  private Fields<S> readFields(InputStream in) throws IOException {
     if (new DataInputStream(in).readInt() != MAGIC) {
       throw new IllegalArgumentException("this is no typed state that this release can read:"
           + " check the cluster and the group, or upgrade Synod at the consumer");
     }
     byte[] snapshot = EntryStream.readBlock(in).orElseThrow(EOFException::new);
-    SnapshotFormat format = new SnapshotFormat(types);
     try {
-      int active = format.head(snapshot).version();
-      if (active > types.version()) {
-        throw new IllegalArgumentException("version " + active + " of the application is active");
+      SnapshotFormat.Head head = new SnapshotFormat(types).head(snapshot);
+      Types<S> reading = head.agreement().map(Agreement::layout).map(types::reading).orElse(types);
+      if (head.version() > reading.version()) {
+        throw new IllegalArgumentException(
+            "version " + head.version() + " of the application is active");
       }
-      return types.state().cast(format.decode(snapshot).state());
+      return new Fields<>(
+          reading, types.state().cast(new SnapshotFormat(reading).decode(snapshot).state()));
     } catch (IOException | RuntimeException e) {
-      throw new IllegalArgumentException("the state cannot be read (" + e.getMessage()
-          + "): give the consumer the types and the release of the nodes", e);
+      throw unreadable(e);
     }
+  }
+
+  static IllegalArgumentException unreadable(Exception cause) {
+    return new IllegalArgumentException("the state cannot be read (" + cause.getMessage()
+        + "): give the consumer the types and the release of the nodes", cause);
   }
 
   /** What a replica sends of its heap. An {@link EntryStream} of the tables on disk follows. */

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.bytes.HeapBytes;
@@ -239,7 +240,13 @@ final class Tables {
     BiConsumer<byte[], byte[]> decoding(BiConsumer<Object, Object> each) {
       return (key, value) -> {
         if (key[0] == (byte) number) {
-          each.accept(decodeKey(key), decode(value));
+          Map.Entry<Object, Object> entry;
+          try {
+            entry = Map.entry(decodeKey(key), decode(value));
+          } catch (KryoException e) {
+            throw StateCopy.unreadable(e);
+          }
+          each.accept(entry.getKey(), entry.getValue());
         }
       };
     }

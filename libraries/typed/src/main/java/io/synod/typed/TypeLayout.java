@@ -44,6 +44,15 @@ record TypeLayout(
         Math.max(1, values.since(type)), List.copyOf(parts));
   }
 
+  /** With the extensions of its class, and without later parts, which may still change. */
+  TypeLayout asSent(Class<?> type, ValueCodecs values, int active) {
+    Stream<Part> extensions = Stream.ofNullable(type.getRecordComponents()).flatMap(Stream::of)
+        .filter(field -> field.isAnnotationPresent(Extension.class))
+        .map(field -> new Part(field.getName(), values.ofField(field).name(), 1));
+    return new TypeLayout(number, kind, name, result, since,
+        Stream.concat(parts.stream().filter(part -> part.since <= active), extensions).toList());
+  }
+
   private static int since(AnnotatedElement element) {
     return Math.max(1, RecordSerializer.since(element));
   }

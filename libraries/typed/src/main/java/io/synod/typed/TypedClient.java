@@ -42,6 +42,7 @@ public final class TypedClient<S> {
   private final Function<Command<?, ?>, Supplier<CompletionStage<Outcome>>> commands;
   private final LockWait locks;
   private final Reader reader;
+  private final Replies replies;
   private final ClientTime time;
 
   /** The method {@code submit} of a node or client. */
@@ -71,14 +72,15 @@ public final class TypedClient<S> {
         : command -> sender(submitter, types.encode(command));
     this.locks = new LockWait(time.nanos(), time.timers());
     this.reader = reader;
+    this.replies = new Replies(types, reader);
   }
 
   private static Supplier<CompletionStage<Outcome>> sender(Submitter submitter, byte[] command) {
     return () -> submitter.submit(command);
   }
 
-  Types<S> types() {
-    return types;
+  Replies replies() {
+    return replies;
   }
 
   private boolean hasLocks() {
@@ -101,7 +103,8 @@ public final class TypedClient<S> {
   private <R> R submitOnce(Command<? super S, R> command) {
     CompletionStage<Outcome> outcome = locks.onceInOrder(commands.apply(command));
     try {
-      return Requests.result(types, command, outcome.toCompletableFuture().get());
+      return Replies.await(replies.result(command, outcome.toCompletableFuture().get()),
+          why -> new CommandFailedException(Effect.APPLIED, null, why));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailedException(Effect.UNKNOWN, null, "interrupted while waiting");
@@ -121,7 +124,7 @@ public final class TypedClient<S> {
   public <R> CompletionStage<R> submitAsync(Command<? super S, R> command) {
     Supplier<CompletionStage<Outcome>> sender = commands.apply(command);
     Supplier<CompletionStage<R>> attempt =
-        () -> sender.get().thenApply(outcome -> Requests.result(types, command, outcome));
+        () -> sender.get().thenCompose(outcome -> replies.result(command, outcome));
     if (!hasLocks()) {
       return attempt.get();
     }
@@ -139,8 +142,10 @@ public final class TypedClient<S> {
   }
 
   private <R> R queryOnce(Query<? super S, R> query) {
-    return Requests.answer(types, query, Requests.awaitRead(
-        send(query, ReadMode.LINEARIZABLE, InstanceId.NONE, types.encode(query))));
+    ReadOutcome outcome = Requests.awaitRead(
+        send(query, ReadMode.LINEARIZABLE, InstanceId.NONE, types.encode(query)));
+    return Replies.await(
+        replies.answer(query, outcome), why -> new QueryFailedException(true, why));
   }
 
   private CompletionStage<ReadOutcome> send(
@@ -159,7 +164,7 @@ public final class TypedClient<S> {
       ReadMode mode, InstanceId minIndex, Query<? super S, R> query) {
     byte[] encoded = types.encode(query);
     Supplier<CompletionStage<R>> attempt = () -> send(query, mode, minIndex, encoded)
-        .thenApply(outcome -> Requests.answer(types, query, outcome));
+        .thenCompose(outcome -> replies.answer(query, outcome));
     return hasLocks() ? locks.repeatAsync(attempt) : attempt.get();
   }
 
@@ -185,8 +190,9 @@ public final class TypedClient<S> {
   public <R> Watch watch(
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     byte[] encoded = types.encode(query);
+    WatchedAnswers answers = new WatchedAnswers(types, replies, query);
     return new Watch(query.getClass().getSimpleName(),
-        (mode, index) -> send(query, mode, index, encoded),
+        (mode, index) -> send(query, mode, index, encoded).thenCompose(answers::translate),
         outcome -> listener.accept(Requests.answer(types, query, outcome)), interval, time);
   }
 

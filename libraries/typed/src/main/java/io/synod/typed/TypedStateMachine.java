@@ -412,6 +412,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     byte[] bytes = bytes(query);
     if (Codec.isAnnouncement(bytes)) {
       return ExtensionQuery.answer(types, bytes, carried -> answer(context, carried))
+          .or(() -> LayoutQuery.answer(types, bytes, now.version()))
           .orElseGet(() -> Partner.describe(types, now.version()));
     }
     return answer(context, bytes);
@@ -425,9 +426,10 @@ public final class TypedStateMachine<S> implements StateMachine {
     } else if (decoded instanceof AskWhereabouts) {
       return result(decoded, Whereabouts.of(context, access), Repertoire.BASIC);
     }
-    Supplier<byte[]> answer =
-        () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())),
-            Repertoire.FULL); // nobody stores an answer
+    Supplier<byte[]> answer = () -> {
+      Object value = query(decoded).answer(state(), now.context(context.timeMillis()));
+      return types.use(codec -> codec.encodeAnswer(decoded, value, now.version()));
+    };
     return now.state() instanceof Leases.In ? ContextUse.marking(answer) : answer.get();
   }
 
@@ -471,8 +473,10 @@ public final class TypedStateMachine<S> implements StateMachine {
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */
   @Override
   public Optional<InputStream> openState(Context context) {
+    Optional<Agreement> forOlder = now.version() == 1 ? Optional.empty()
+        : Optional.of(new Agreement(Layout.forClients(types, now.version()), List.of(), 0, 0));
     return Optional.of(
-        StateCopy.streamOf(snapshots.encode(now, Optional.empty(), Repertoire.FULL).bytes()));
+        StateCopy.streamOf(snapshots.encode(now, forOlder, Repertoire.FULL).bytes()));
   }
 
   @Override

@@ -42,6 +42,7 @@ public final class Types<S> {
   private final SortedMap<Integer, Class<?>> numbers;
   private final List<Block> blocks;
   private final Map<Class<?>, OwnValue<?>> values;
+  private final Optional<Layout> later;
   private final AtomicReference<Layout> layout = new AtomicReference<>();
   private final CodecPool codecs = new CodecPool(() -> new Codec(this));
 
@@ -67,6 +68,17 @@ public final class Types<S> {
     this.numbers = numbers;
     this.blocks = blocks;
     this.values = values;
+    this.later = Optional.empty();
+  }
+
+  private Types(Types<S> own, Layout later) {
+    this.state = own.state;
+    this.version = later.version();
+    this.announcesItself = own.announcesItself;
+    this.numbers = own.numbers;
+    this.blocks = own.blocks;
+    this.values = own.values;
+    this.later = Optional.of(later);
   }
 
   /**
@@ -196,7 +208,8 @@ public final class Types<S> {
   /**
    * The command that the log has; empty if Synod has submitted it for its own purposes.
    *
-   * @throws IllegalArgumentException if it needs a later version of the application
+   * @throws IllegalArgumentException if it needs a later version of the application. A
+   *     {@link Feed} leaves out later fields instead
    */
   public Optional<Command<?, ?>> command(AppliedCommand applied) {
     return decode(Object.class, applied.command(), version) instanceof Command<?, ?> command
@@ -228,6 +241,16 @@ public final class Types<S> {
   /** The version of this release of the application. */
   int version() {
     return version;
+  }
+
+  /** Types with which a client reads what a cluster with that layout sends. */
+  Types<S> reading(Layout ofCluster) {
+    return ofCluster.version() > version ? new Types<>(this, ofCluster) : this;
+  }
+
+  /** Present in a result of {@link #reading}, if the cluster has a later version. */
+  Optional<Layout> later() {
+    return later;
   }
 
   boolean announcesItself() {

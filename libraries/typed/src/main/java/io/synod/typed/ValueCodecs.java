@@ -199,14 +199,14 @@ final class ValueCodecs {
         Undeclared.fitsInto(declared) ? Encoder::anyObject : Encoder::object;
     return new ValueCodec(name, writer, in -> {
       Object value = in.object();
-      if (!declared.isInstance(value)) {
+      if (!declared.isInstance(value) && !(value instanceof Unknown)) {
         throw new KryoException(value.getClass() + " is no " + declared);
       }
       return value;
     }, null);
   }
 
-  private static ValueCodec optional(ValueCodec element) {
+  static ValueCodec optional(ValueCodec element) {
     return new ValueCodec("Optional<" + element.name() + ">", (out, value) -> {
       Optional<?> optional = (Optional<?>) value;
       out.writeBoolean(optional.isPresent());
@@ -220,7 +220,7 @@ final class ValueCodecs {
         in -> in.collection(declared, element), declared::create);
   }
 
-  private static ValueCodec map(ValueCodec key, ValueCodec value, Container declared) {
+  static ValueCodec map(ValueCodec key, ValueCodec value, Container declared) {
     return new ValueCodec(declared.behaviour() + "<" + key.name() + "," + value.name() + ">",
         (out, map) -> out.map((Map<?, ?>) map, declared, key, value),
         in -> in.map(declared, key, value), declared::create);

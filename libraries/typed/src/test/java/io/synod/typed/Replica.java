@@ -48,9 +48,12 @@ public final class Replica<S> {
   public TypedClient<S> client(ClientTime time) {
     return time.client(types,
         command -> CompletableFuture.completedStage(apply(command)),
-        (mode, index, query) -> CompletableFuture.completedStage(
-            new ReadOutcome.Answer(
-                InstanceId.of(instance), machine.query(context(), ByteBuffer.wrap(query)))));
+        (mode, index, query) -> CompletableFuture.completedStage(answer(query)));
+  }
+
+  ReadOutcome.Answer answer(byte[] query) {
+    return new ReadOutcome.Answer(
+        InstanceId.of(instance), machine.query(context(), ByteBuffer.wrap(query)));
   }
 
   TypedStateMachine<S> machine() {

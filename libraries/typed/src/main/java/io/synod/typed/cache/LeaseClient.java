@@ -8,7 +8,6 @@ import io.synod.typed.Context;
 import io.synod.typed.Keys;
 import io.synod.typed.Query;
 import io.synod.typed.QueryFailedException;
-import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
 import io.synod.typed.commit.LockWait;
@@ -145,7 +144,7 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
     }
     Supplier<CompletionStage<Outcome>> sender = writes.sender(command);
     return locks.repeatInOrder(
-        () -> sender.get().thenApply(outcome -> Requests.result(link.types(), command, outcome)));
+        () -> sender.get().thenCompose(outcome -> link.replies().result(command, outcome)));
   }
 
   /**

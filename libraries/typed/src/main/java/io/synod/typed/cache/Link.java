@@ -9,6 +9,7 @@ import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
 import io.synod.typed.Query;
+import io.synod.typed.Replies;
 import io.synod.typed.Requests;
 import io.synod.typed.Types;
 import io.synod.typed.commit.LockWait;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 final class Link {
   private final Types<?> types;
   private final Endpoint endpoint;
+  private final Replies replies;
   private final LongSupplier clock;
   private final Timers timers;
   private Deque<Runnable> afterwards;
@@ -51,12 +53,18 @@ final class Link {
   Link(Types<?> types, Endpoint endpoint, LongSupplier clock, Timers timers) {
     this.types = types;
     this.endpoint = endpoint;
+    this.replies = new Replies(
+        types, (mode, least, query) -> endpoint.queries().read(mode, least, query));
     this.clock = clock;
     this.timers = timers;
   }
 
   Types<?> types() {
     return types;
+  }
+
+  Replies replies() {
+    return replies;
   }
 
   /** Any thread, outside of steps. */
@@ -109,8 +117,9 @@ final class Link {
   }
 
   private <R> CompletionStage<Answer<R>> ask(ReadMode mode, InstanceId least, Question<R> asked) {
-    return endpoint.queries().read(mode, least, asked.encoded()).thenApply(outcome ->
-        new Answer<>(Requests.answer(types, asked.query(), outcome), (ReadOutcome.Answer) outcome));
+    return endpoint.queries().read(mode, least, asked.encoded()).thenCompose(outcome ->
+        replies.answer(asked.query(), outcome)
+            .thenApply(value -> new Answer<>(value, (ReadOutcome.Answer) outcome)));
   }
 
   private <R> void call(Supplier<CompletionStage<R>> request, BiConsumer<R, Throwable> then) {

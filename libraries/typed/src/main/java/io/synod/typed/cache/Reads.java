@@ -64,8 +64,8 @@ final class Reads {
     link.read(query, (answer, failure) -> {
       if (failure == null && holder.has(lease) && before.isPresent()
           && before.equals(lease.steadyVersion())
-          && !Requests.dependsOnContext(link.types(), query.query(), answer.encoded())) {
-        answers.put(link.types(), query, answer, lease);
+          && !Requests.dependsOnContext(link.replies().types(), query.query(), answer.encoded())) {
+        answers.put(link.replies().types(), query, answer, lease);
       }
       link.tell(caller, failure == null ? answer.value() : null, failure);
     });

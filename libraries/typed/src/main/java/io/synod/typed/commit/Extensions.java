@@ -10,6 +10,8 @@ public final class Extensions {
       HoldTerm.class, AskWhereabouts.class, Transactions.ListOpen.class,
       Transactions.Open.class, Transactions.Summarize.class, Transactions.Summary.class,
       Whereabouts.class);
+  /** Those that a state contains. */
+  public static final List<Class<?>> STORED = List.of(Waiter.class, HoldTerm.class);
 
   private Extensions() {}
 }

@@ -7,6 +7,7 @@ import io.synod.typed.RequestFailedException.Kind;
 import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
@@ -66,6 +68,7 @@ final class Tally {
     return CompletableFuture
         .completedFuture(new Prepare(id, group, own.get(0), own.subList(1, own.size()), local))
         .thenCompose(groups.get(group)::submitAsync).thenApply(vote -> given(group, vote, isFirst))
+        .thenCompose(vote -> decoded(group, vote))
         .exceptionallyCompose(failure -> withoutVote(group, failure.getCause(), abandon)
             .map(CompletableFuture::completedFuture)
             .orElseGet(() -> CompletableFuture.failedFuture(failure)));
@@ -75,13 +78,35 @@ final class Tally {
   private synchronized Vote given(String group, Vote vote, boolean isFirst) {
     if (vote.phase() == Phase.ABORTED) {
       failures.add(Reasons.kindOf(vote.reason()));
-    } else if (!vote.results().isEmpty()) {
-      values.put(group,
-          i -> Requests.result(groups.get(group), parts.get(group).get(i), vote.results().get(i)));
-    } else if (vote.value().isPresent() || isFirst && parts.get(group).size() == 1) {
+    } else if (vote.results().isEmpty()
+        && (vote.value().isPresent() || isFirst && parts.get(group).size() == 1)) {
       values.put(group, i -> vote.value().orElse(null));
     }
     return vote;
+  }
+
+  /** Decodes the values now: that may need the group, and the result must not block. */
+  private CompletableFuture<Vote> decoded(String group, Vote vote) {
+    if (vote.results().isEmpty()) {
+      return CompletableFuture.completedFuture(vote);
+    }
+    CompletableFuture<?>[] all = new CompletableFuture<?>[vote.results().size()];
+    Arrays.setAll(all,
+        i -> Requests.result(groups.get(group), parts.get(group).get(i), vote.results().get(i)));
+    return CompletableFuture.allOf(all).handle((done, failure) -> {
+      keep(group, all);
+      return vote;
+    });
+  }
+
+  private synchronized void keep(String group, CompletableFuture<?>[] decoded) {
+    values.put(group, i -> {
+      try {
+        return decoded[i].join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+    });
   }
 
   /** A no in the name of that group, if it can never vote yes. */
