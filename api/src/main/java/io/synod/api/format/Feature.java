@@ -47,6 +47,8 @@ public enum Feature {
   VERSION_NOTES(4, Place.MESSAGES, "replicas that announce their application's version unasked"),
 
   ISOLATED_TRIALS(5, Place.TYPED_DATA, "checks of a transaction's parts that cannot change them"),
+  COMPARABLE_BYTES(5, Place.TYPED_DATA,
+      "results and events without the order of hash tables, and cheaper hashes of states"),
   ORDINARY_VALUES(5, Place.TYPED_DATA,
       "null, comparators, and collections or dates in the fields of generic records"),
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),

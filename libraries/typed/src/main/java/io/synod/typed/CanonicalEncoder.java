@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Writes the same bytes for equal values: the entries of sets and maps in the order of their bytes.
  * Nothing reads them back.
  */
-final class CanonicalEncoder extends Encoder {
+class CanonicalEncoder extends Encoder {
   /** Rises when the bytes for a value change. */
   static final int FORM = 1;
 

@@ -66,6 +66,7 @@ final class Codec {
   private final ValueCodecs values;
   /** Kept for its buffer. A decoder is cheaper to create than to point at other bytes. */
   private final Encoder encoder = new Encoder(kryo);
+  private final Encoder compared = new ComparedEncoder(kryo);
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -112,7 +113,7 @@ final class Codec {
 
   private void register(Types<?> types, Class<?> type, int number) {
     Serializer<?> serializer = type.isRecord() ? new RecordSerializer(type, values)
-        : type.isEnum() ? new EnumSerializer(type)
+        : type.isEnum() ? new EnumSerializer(type, values.since(type))
         : new ValueSerializer(types.ownValues().get(type).codec());
     kryo.register(type, serializer, number);
     resultOf(type, types.state()).ifPresent(result -> addResult(type, result));
@@ -198,6 +199,16 @@ final class Codec {
     return out.take();
   }
 
+  byte[] encodeEvent(Object event, int active, Repertoire allowed) {
+    kryo.setMaxDepth(MAX_REQUEST_DEPTH);
+    return encode(event, forOutcome(active, allowed));
+  }
+
+  /** Below the full repertoire, results and events must have the bytes of earlier releases. */
+  private Encoder forOutcome(int active, Repertoire allowed) {
+    return (allowed == Repertoire.FULL ? compared : encoder).restart(active, allowed);
+  }
+
   /** Whether only a cluster with {@link Feature#ORDINARY_VALUES} can read that request. */
   boolean needsOrdinaryValues(Object request) {
     encode(request);
@@ -274,7 +285,7 @@ final class Codec {
     try {
       decoder.setPosition(VERSION_BYTES);
       Object value = decoder.object();
-      if (decoder.isAtEnd() && decoder.version() <= version) {
+      if (decoder.isAtEnd() && decoder.version() <= version && decoder.enumVersion() <= active) {
         return family.cast(value);
       }
     } catch (RuntimeException e) {
@@ -298,7 +309,7 @@ final class Codec {
    * Does not throw, because the command has taken effect.
    */
   byte[] encodeResult(Object request, Object result, int active, Repertoire allowed) {
-    return encodeReply(request, result, active, encoder.restart(active, allowed));
+    return encodeReply(request, result, active, forOutcome(active, allowed));
   }
 
   /** The same for the answer to a query, which nobody stores or compares. */
@@ -316,7 +327,11 @@ final class Codec {
       out.writeByte(VALUE);
       results.get(request.getClass()).write(out, result);
     } catch (RuntimeException e) {
-      return withoutResult(NOT_ENCODED, String.valueOf(e.getMessage()));
+      // A JVM words its own exceptions as it likes, and drops their texts in hot code.
+      boolean varies = out == compared
+          && !(e instanceof IllegalArgumentException || e instanceof KryoException);
+      return withoutResult(NOT_ENCODED, !varies ? String.valueOf(e.getMessage())
+          : "writing it throws a " + e.getClass().getSimpleName() + ": check its declared type");
     }
     if (out.version() <= active || isNewQuery(request, active)) {
       return out.take();

@@ -58,7 +58,9 @@ enum Container {
   CONCURRENT_MAP("Map", ConcurrentHashMap::new, ConcurrentHashMap.class),
   SORTED_MAP("SortedMap", TreeMap::new, TreeMap.class, EnumMap.class),
   CONCURRENT_SORTED_MAP("SortedMap", ConcurrentSkipListMap::new, ConcurrentSkipListMap.class),
-  ACCESS_MAP("Map in the order of access", () -> new LinkedHashMap<>(16, 0.75f, true));
+  ACCESS_MAP("Map in the order of access", () -> new LinkedHashMap<>(16, 0.75f, true)),
+  UNORDERED_SET("Set", Unordered.Elements::new),
+  UNORDERED_MAP("Map", Unordered.Entries::new);
 
   private static final ClassValue<Optional<Container>> BY_CLASS = new ClassValue<>() {
     @Override

@@ -15,6 +15,7 @@ class Decoder extends Input {
   private final int logFormat;
   private final Repertoire allowed;
   private int version = 1;
+  private int enumVersion = 1;
   private boolean leavesOut;
   private boolean hasLeftOut;
   /** The last one. A value is complete if this has not changed while it was read. */
@@ -197,6 +198,15 @@ class Decoder extends Input {
 
   void uses(int since) {
     version = Math.max(version, since);
+  }
+
+  /** Kept apart, because earlier clients do not count it in the version of their requests. */
+  final void usesEnum(int since) {
+    enumVersion = Math.max(enumVersion, allowed == Repertoire.REQUEST ? since : 1);
+  }
+
+  final int enumVersion() {
+    return enumVersion;
   }
 
   int version() {

@@ -36,6 +36,10 @@ record Draft(int version, byte[] outline, List<Gap> gaps) {
    */
   record Content(int position, int number, Postponed values) implements Gap {}
 
+  List<Content> contents() {
+    return gaps.stream().filter(Content.class::isInstance).map(Content.class::cast).toList();
+  }
+
   /** Writes the bytes that a {@link SnapshotEncoder} would have written. */
   void writeTo(Types<?> types, OutputStream stream) throws IOException {
     Output out = new Output(stream, Postponed.PIECE_BYTES);

@@ -7,10 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +26,8 @@ class Encoder extends Output {
   /** In the same place, and before that: a comparator follows. */
   static final int WITH_COMPARATOR = -2;
 
+  /** In the place of that mark, in a snapshot: the size of a hash table follows. */
+  static final int WITH_BUCKETS = -3;
   private static final int FIRST_BYTES = 256;
   private static final int KEPT_BYTES = 16 << 10;
 
@@ -31,6 +36,8 @@ class Encoder extends Output {
   private int version = 1;
   private Repertoire allowed;
   private Repertoire used = Repertoire.BASIC;
+  /** Until it meets a null, it does not look for one first. Snapshots cannot take bytes back. */
+  private boolean expectsNull;
 
   Encoder(Kryo kryo) {
     this(kryo, Repertoire.FULL);
@@ -40,6 +47,7 @@ class Encoder extends Output {
     super(FIRST_BYTES, -1);
     this.kryo = kryo;
     this.allowed = allowed;
+    this.expectsNull = allowed == Repertoire.FULL;
   }
 
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
@@ -47,8 +55,14 @@ class Encoder extends Output {
     reset();
     allowed = repertoire;
     used = Repertoire.BASIC;
-    fieldsUpTo = active;
+    expectsNull = false;
     version = 1;
+    return upTo(active);
+  }
+
+  /** Only leaves out those fields. */
+  final Encoder upTo(int active) {
+    fieldsUpTo = active;
     return this;
   }
 
@@ -67,7 +81,7 @@ class Encoder extends Output {
   }
 
   /** The same for an object that may be {@link Undeclared}. */
-  final void anyObject(Object value) {
+  void anyObject(Object value) {
     Optional<Undeclared> undeclared =
         kryo.getClassResolver().getRegistration(value.getClass()) == null
             ? Undeclared.of(value) : Optional.empty();
@@ -154,8 +168,22 @@ class Encoder extends Output {
   }
 
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    order(comparatorOf(elements));
-    elements(elements, element);
+    order(keepsComparator(declared) ? comparatorOf(elements) : null);
+    elements(sorts(elements) ? fixedOrder().of(elements, element) : elements, element);
+  }
+
+  /** Whether a collection or map in such a field is written with its comparator. */
+  boolean keepsComparator(Container declared) {
+    return true;
+  }
+
+  /** Whether that collection or map is written in the {@link FixedOrder}. */
+  boolean sorts(Object container) {
+    return false;
+  }
+
+  private FixedOrder fixedOrder() {
+    return new FixedOrder(kryo, fieldsUpTo);
   }
 
   /** Null for the natural order, and if the collection will not be sorted when it is read. */
@@ -164,23 +192,35 @@ class Encoder extends Output {
   }
 
   void elements(Collection<?> elements, ValueCodec element) {
-    ValueCodec codec = marksNulls(elements) ? element.orNull() : element;
-    each(elements, one -> codec.write(this, one));
+    each(elements, Objects::isNull, nulls -> {
+      ValueCodec codec = nulls ? element.orNull() : element;
+      return one -> codec.write(this, one);
+    });
   }
 
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    order(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
-    entries(map, key, value);
+    order(keepsComparator(declared) && map instanceof SortedMap<?, ?> sorted
+        ? sorted.comparator() : null);
+    entries(sorts(map) ? fixedOrder().of(map, key) : map, key, value);
   }
 
   void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    boolean nulls = marksNulls(map.keySet()) || marksNulls(map.values());
-    ValueCodec keys = nulls ? key.orNull() : key;
-    ValueCodec values = nulls ? value.orNull() : value;
-    each(map.entrySet(), entry -> {
-      keys.write(this, entry.getKey());
-      values.write(this, entry.getValue());
+    each(map.entrySet(), entry -> entry.getKey() == null || entry.getValue() == null, nulls -> {
+      ValueCodec keys = nulls ? key.orNull() : key;
+      ValueCodec values = nulls ? value.orNull() : value;
+      return entry -> {
+        keys.write(this, entry.getKey());
+        values.write(this, entry.getValue());
+      };
     });
+  }
+
+  /** {@code writer} is told whether the mark for nulls precedes. */
+  private <T> void each(
+      Collection<T> all, Predicate<T> hasNull, Function<Boolean, Consumer<T>> writer) {
+    if (expectsNull || !writesWithoutNull(all, hasNull, writer.apply(false))) {
+      each(all, writer.apply(marksNulls(all, hasNull)));
+    }
   }
 
   /** Writes the number of the elements or entries, and then each. */
@@ -189,10 +229,25 @@ class Encoder extends Output {
     all.forEach(writer);
   }
 
+  private <T> boolean writesWithoutNull(
+      Collection<T> all, Predicate<T> hasNull, Consumer<T> writer) {
+    int start = position;
+    writeVarInt(all.size(), true);
+    for (T one : all) {
+      if (hasNull.test(one)) {
+        position = start;
+        expectsNull = true;
+        return false;
+      }
+      writer.accept(one);
+    }
+    return true;
+  }
+
   /** Not by {@code contains}, which throws in a collection that takes no null. */
-  private boolean marksNulls(Collection<?> values) {
-    for (Object value : values) {
-      if (value == null) {
+  private <T> boolean marksNulls(Collection<T> all, Predicate<T> hasNull) {
+    for (T one : all) {
+      if (hasNull.test(one)) {
         needs(Repertoire.FULL, () -> refusal("contains null").getMessage());
         writeVarInt(WITH_NULLS, true);
         return true;

@@ -13,9 +13,11 @@ final class EnumSerializer extends Serializer<Object> {
   private final Object[] constants;
   /** For each constant the version that added it. */
   private final List<Integer> since = new ArrayList<>();
+  private final int typeSince;
 
-  EnumSerializer(Class<?> type) {
+  EnumSerializer(Class<?> type, int typeSince) {
     super(false, true);
+    this.typeSince = typeSince;
     constants = type.getEnumConstants();
     constants(type).forEach(constant -> since.add(RecordSerializer.since(constant)));
   }
@@ -40,7 +42,8 @@ final class EnumSerializer extends Serializer<Object> {
   @Override
   public void write(Kryo kryo, Output output, Object value) {
     int position = ((Enum<?>) value).ordinal();
-    ((Encoder) output).uses(since.get(position));
+    Encoder out = (Encoder) output;
+    out.uses(Math.max(since.get(position), out.allowed() == Repertoire.REQUEST ? typeSince : 1));
     output.writeVarInt(position, true);
   }
 
@@ -51,6 +54,7 @@ final class EnumSerializer extends Serializer<Object> {
       return ((Decoder) input).unknown(constant(type, position));
     }
     ((Decoder) input).uses(since.get(position));
+    ((Decoder) input).usesEnum(typeSince);
     return constants[position];
   }
 }

@@ -11,12 +11,14 @@ public final class Execution {
   private final Types<?> types;
   private final Tables tables;
   private final StateMachine.Context log;
+  private final Repertoire allowed;
   private ReplicatedState next;
 
   Execution(Types<?> types, Tables tables, ReplicatedState before, StateMachine.Context log) {
     this.types = types;
     this.tables = tables;
     this.log = log;
+    this.allowed = Repertoire.of(log);
     this.next = before.applied(log.tokenFloor());
   }
 
@@ -39,7 +41,7 @@ public final class Execution {
   }
 
   public byte[] encodeResult(Command<?, ?> command, Object result) {
-    return types.use(codec -> codec.encodeResult(command, result, next.version(), allowed()));
+    return types.use(codec -> codec.encodeResult(command, result, next.version(), allowed));
   }
 
   /** Whether that value has no number, so that only {@link #encodeResult} suits every level. */
@@ -47,14 +49,10 @@ public final class Execution {
     return Undeclared.of(value).isPresent();
   }
 
-  private Repertoire allowed() {
-    return Repertoire.FULL.in(log.logFormat());
-  }
-
   /** A command for {@link #tryOut}, which may put its collections into the state. */
   public Command<?, ?> copyOf(Command<?, ?> command) {
     return types.use(codec -> codec.decode(Command.class,
-        codec.encode(command, next.version(), allowed()), next.version(), allowed()));
+        codec.encode(command, next.version(), allowed), next.version(), allowed));
   }
 
   /** Lets a command that {@linkplain Housekeeping#prepares prepares} write, until it ends. */
@@ -71,7 +69,8 @@ public final class Execution {
       List<RecordField> fields = codec.fieldsOf(types.state());
       Object[] values = fields.stream().map(field -> field.held(next.state())).toArray();
       int[] copied = IntStream.range(0, values.length).filter(i -> !isShared(values[i])).toArray();
-      Encoder out = new SnapshotEncoder(codec.forState(), next.version(), allowed());
+      Encoder out = new SnapshotEncoder(codec.forState(), next.version(), allowed)
+          .with(SnapshotEncoder.Orders.KEPT);
       for (int i : copied) {
         out.field(fields.get(i), values[i]);
       }
@@ -84,6 +83,7 @@ public final class Execution {
   }
 
   private static boolean isShared(Object field) {
-    return field instanceof Table<?, ?> || field instanceof Transactions || field instanceof Leases;
+    return field == null || field instanceof Table<?, ?>
+        || field instanceof Transactions || field instanceof Leases;
   }
 }

@@ -58,7 +58,11 @@ final class InitialState {
 
   private Field describe(RecordField field, Object value) {
     if (value == null) {
-      throw new IllegalArgumentException(field.name() + " is null: make it an Optional");
+      Class<?> type = field.accessor().getReturnType();
+      if (type == Table.class || Guard.class.isAssignableFrom(type)) {
+        throw new IllegalArgumentException(field.name() + " is null: begin with an empty one");
+      }
+      return new Field(field, ContentHash.newDigest().digest(), NONE, false); // values have bytes
     }
     return types.use(codec -> {
       CanonicalEncoder canonical = new CanonicalEncoder(codec.forState());

@@ -32,8 +32,7 @@ final class OutlineTrial extends TrialDecoder {
   static boolean passes(Codec codec, Draft draft) {
     try {
       OutlineTrial in = new OutlineTrial(codec.forState(), draft.outline());
-      List<Draft.Content> contents = draft.gaps().stream()
-          .filter(Draft.Content.class::isInstance).map(Draft.Content.class::cast).toList();
+      List<Draft.Content> contents = draft.contents();
       contents.forEach(content -> in.postponed.add(content.position()));
       SnapshotFormat.read(in);
       if (!in.touched) {

@@ -94,9 +94,9 @@ final class OwnRelease {
    * The bytes of an event, as a release of the active version writes them. Stops the replica if
    * there are none, unless the log is so old that the command may have been applied in this way.
    */
-  byte[] event(Object event, int active, int logFormat) {
-    byte[] bytes = types.use(codec -> codec.encode(event, active, Repertoire.FULL.in(logFormat)));
-    if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(logFormat)) {
+  byte[] event(Object event, int active, StateMachine.Context log) {
+    byte[] bytes = types.use(codec -> codec.encodeEvent(event, active, Repertoire.of(log)));
+    if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(log.logFormat())) {
       throw new OlderReleaseException("the event " + event.getClass().getSimpleName() + " "
           + Codec.tooNew(Codec.version(bytes), active)
           + ", so replicas would differ: put it into a new field or a new event, with @Since");

@@ -4,7 +4,9 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /** The immutable elements of one collection, or the keys and values of one map in turn. */
 final class Postponed {
@@ -37,6 +39,21 @@ final class Postponed {
       filled = 0;
     }
     last[filled++] = value;
+  }
+
+  private Object get(int index) {
+    return chunks.get(index / CHUNK)[index % CHUNK];
+  }
+
+  @SuppressWarnings("unchecked") // it is a new one of the kind that had these values
+  void addTo(Object container) {
+    for (int next = 0; next < length; next += codecs.size()) {
+      if (codecs.size() == 1) {
+        ((Collection<Object>) container).add(get(next));
+      } else {
+        ((Map<Object, Object>) container).put(get(next), get(next + 1));
+      }
+    }
   }
 
   /** Returns the number of objects that it has written. */
@@ -74,7 +91,7 @@ final class Postponed {
     try {
       while (next < length && piece.position() < PIECE_BYTES) {
         for (int i = 0; i < codecs.size(); i++, next++) {
-          codecs.get(i).write(piece, chunks.get(next / CHUNK)[next % CHUNK]);
+          codecs.get(i).write(piece, get(next));
         }
       }
     } catch (KryoException e) {

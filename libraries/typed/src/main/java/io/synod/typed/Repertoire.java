@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import io.synod.api.format.Feature;
+import io.synod.api.replication.StateMachine;
 
 /** Which values may be written in a place, beyond those that every release reads. */
 enum Repertoire {
@@ -11,8 +12,16 @@ enum Repertoire {
    * comparator of the client's choice: an exception in {@code apply} would stop all replicas.
    */
   REQUEST,
-  /** Also null and comparators, in what the application itself has made. */
+  /**
+   * Also null and comparators, in what the application itself has made. It brings
+   * {@link Feature#COMPARABLE_BYTES}, which has the same level.
+   */
   FULL;
+
+  /** For what the application makes at that point of the log. */
+  static Repertoire of(StateMachine.Context log) {
+    return FULL.in(log.logFormat());
+  }
 
   /** This one, if a log of that format allows it. */
   Repertoire in(int logFormat) {

@@ -4,6 +4,8 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -53,12 +55,16 @@ class SnapshotDecoder extends Decoder {
 
   @Override
   final Object collection(Container declared, ValueCodec element) {
-    return tagged(tag -> container(() -> super.collection(kind(tag), element)));
+    return tagged(tag -> container(() -> takes(Encoder.WITH_BUCKETS)
+        ? HashTables.set(kind(tag), readByte(), (Set<?>) super.collection(Container.SET, element))
+        : super.collection(kind(tag), element)));
   }
 
   @Override
   final Object map(Container declared, ValueCodec key, ValueCodec value) {
-    return tagged(tag -> container(() -> super.map(kind(tag), key, value)));
+    return tagged(tag -> container(() -> takes(Encoder.WITH_BUCKETS)
+        ? HashTables.map(kind(tag), readByte(), (Map<?, ?>) super.map(Container.MAP, key, value))
+        : super.map(kind(tag), key, value)));
   }
 
   /** {@code content} reads the collection or map whose size comes next. */

@@ -34,7 +34,18 @@ class SnapshotEncoder extends Encoder {
   private int objects;
   private long mutables;
   private String where;
+  private Orders orders = Orders.AS_ITERATED;
   private Optional<String> beyondContent = Optional.empty();
+
+  /** What becomes of the order of a hash table, and of that of {@code Set.of}. */
+  enum Orders {
+    /** Every release reads this. */
+    AS_ITERATED,
+    /** For a copy that must behave like the state: see {@link HashTables}, {@link Unordered}. */
+    KEPT,
+    /** For a value of a table, of which each replica only ever reads its own copy. */
+    FIXED
+  }
 
   private record Written(int number, String where) {}
 
@@ -48,6 +59,17 @@ class SnapshotEncoder extends Encoder {
     super(kryo, allowed);
     this.active = active;
     this.where = where;
+  }
+
+  /** Has no effect below the full repertoire. */
+  final SnapshotEncoder with(Orders wanted) {
+    orders = allowed() == Repertoire.FULL ? wanted : Orders.AS_ITERATED;
+    return this;
+  }
+
+  @Override
+  boolean sorts(Object container) {
+    return orders == Orders.FIXED && wrappers.hasRandomOrder(container);
   }
 
   /** How many objects have ended. */
@@ -191,14 +213,31 @@ class SnapshotEncoder extends Encoder {
       needs(Repertoire.FULL, () -> where + " has a " + value.getClass().getName());
     }
     boolean immutable = Wrappers.isImmutable(value);
-    Container kind = immutable ? Container.ofImmutable(value, declared)
+    Container kind = immutable ? ofImmutable(value, declared)
         : Container.of(value).orElseThrow(() -> refusal("has the class "
             + value.getClass().getName() + ", which a snapshot cannot restore: copy it into an"
             + " ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
     if (!immutable && !kind.behavesLike(declared) && beyondContent.isEmpty()) {
       found("has a " + kind.behaviour() + " in the place of a " + declared.behaviour());
     }
-    tagged(value, CONTAINER + kind.ordinal(), !immutable, content);
+    tagged(value, CONTAINER + kind.ordinal(), !immutable, () -> {
+      if (orders == Orders.KEPT) {
+        HashTables.unusualBits(value, kind).ifPresent(bits -> {
+          writeVarInt(WITH_BUCKETS, true);
+          writeByte(bits);
+        });
+      }
+      content.run();
+    });
+  }
+
+  private Container ofImmutable(Object value, Container declared) {
+    if (orders != Orders.KEPT || !wrappers.hasRandomOrder(value)) {
+      return Container.ofImmutable(value, declared);
+    } else if (value instanceof Map<?, ?> map) {
+      return map.size() > 1 ? Container.UNORDERED_MAP : Container.MAP;
+    }
+    return ((Collection<?>) value).size() > 1 ? Container.UNORDERED_SET : Container.SET;
   }
 
   @Override

@@ -40,6 +40,7 @@ final class SnapshotFormat {
     return types.use(codec -> {
       SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version(), allowed);
       byte[] bytes = write(out, state, agreement);
+      out.requireNoViews();
       bytes[HEADER - 1] = formatOf(out.used());
       return new Encoded(bytes, out.beyondContent());
     });
@@ -49,7 +50,17 @@ final class SnapshotFormat {
   Draft draft(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed) {
     return types.use(codec -> {
       DraftEncoder out = new DraftEncoder(codec.forState(), state.version(), allowed);
-      return new Draft(state.version(), write(out, state, agreement), out.gaps());
+      byte[] outline = write(out.with(SnapshotEncoder.Orders.KEPT), state, agreement);
+      out.requireNoViews();
+      return new Draft(state.version(), outline, out.gaps());
+    });
+  }
+
+  /** The same for a {@link ComparedState}, in which a view counts by its content. */
+  Draft content(ReplicatedState state) {
+    return types.use(codec -> {
+      DraftEncoder out = new DraftEncoder(codec.forState(), state.version(), Repertoire.FULL);
+      return new Draft(state.version(), write(out, state, Optional.empty()), out.gaps());
     });
   }
 
@@ -73,7 +84,6 @@ final class SnapshotFormat {
     } catch (KryoException e) {
       throw out.tooDeep(e);
     }
-    out.requireNoViews();
     requireActive(out.version(), state.version());
     return out.toBytes();
   }
@@ -150,15 +160,5 @@ final class SnapshotFormat {
       throw new IOException("the state could not be restored from this snapshot: "
           + e.getMessage(), e);
     }
-  }
-
-  /** The same bytes for equal states. */
-  byte[] canonical(Draft state) throws IOException {
-    ReplicatedState copy = decode(bytes(state));
-    return types.use(codec -> {
-      Encoder out = new CanonicalEncoder(codec.forState());
-      out.object(copy);
-      return out.toBytes();
-    });
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
 import java.util.Optional;
@@ -18,6 +19,14 @@ public final class StoredTables {
         Optional.of(store), isNew ? Tables.Source.INITIAL : Tables.Source.STORE);
     machine.succeed(earlier);
     return machine;
+  }
+
+  /**
+   * The end of the version of the compared state. Within a version of the application a map may
+   * become a table, and then has other bytes there.
+   */
+  public static String form(TypedStateMachine<?> machine, StateMachine.Context log) {
+    return " on disk" + (ComparedState.isHashed(log) ? " " + machine.tables().positions() : "");
   }
 
   /** The tables of that machine in a view of its store, in the form that replicas compare. */

@@ -11,6 +11,8 @@ import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +109,13 @@ final class Tables {
 
   private static byte[] first(int table) {
     return new byte[] {(byte) table};
+  }
+
+  /** The positions of their fields, as a short text. */
+  String positions() {
+    BitSet all = new BitSet();
+    places.forEach(place -> all.set(place.number));
+    return HexFormat.of().formatHex(all.toByteArray());
   }
 
   int version() {
@@ -274,8 +283,8 @@ final class Tables {
     private byte[] encode(Object value) {
       return types.use(codec -> {
         try {
-          return encode(
-              new SnapshotEncoder(codec.forState(), 1, repertoire), AS_IN_SNAPSHOT, value);
+          return encode(new SnapshotEncoder(codec.forState(), 1, repertoire)
+              .with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
         } catch (IllegalArgumentException e) {
           return encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
         }

@@ -149,12 +149,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
     byte[] result = applyOrReject(context, command);
-    repertoire = allowedIn(context);
+    repertoire = Repertoire.of(context);
     return result;
-  }
-
-  private static Repertoire allowedIn(Context log) {
-    return Repertoire.FULL.in(log.logFormat());
   }
 
   private byte[] applyOrReject(Context context, ByteBuffer command) {
@@ -190,21 +186,21 @@ public final class TypedStateMachine<S> implements StateMachine {
   private byte[] applyOrdinary(Command<S, ?> command, Context log) {
     guards.check(command, log);
     ReplicatedState next = now.applied(log.tokenFloor());
-    Object result = tables.change(Tables.Access.WRITE, allowedIn(log),
+    Object result = tables.change(Tables.Access.WRITE, Repertoire.of(log),
         () -> command.apply(state(), next.context(log.timeMillis())));
     now = next;
-    return result(command, emit(command, result, log), allowedIn(log));
+    return result(command, emit(command, result, log), Repertoire.of(log));
   }
 
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
     Execution execution = new Execution(types, tables, now, context);
     Object result = tables.change(
-        access(content, context), allowedIn(context), () -> apply(content, execution));
+        access(content, context), Repertoire.of(context), () -> apply(content, execution));
     if (whole instanceof Wrapping<?>) {
       apply(whole, execution);
     }
     now = execution.after();
-    return result(content, emit(content, result, context), allowedIn(context));
+    return result(content, emit(content, result, context), Repertoire.of(context));
   }
 
   private static Tables.Access access(Command<?, ?> command, Context log) {
@@ -233,7 +229,7 @@ public final class TypedStateMachine<S> implements StateMachine {
         return result;
       }
       List<?> events = release.eventsOf(now.version(), all);
-      events.forEach(one -> context.emit(release.event(one, now.version(), context.logFormat())));
+      events.forEach(one -> context.emit(release.event(one, now.version(), context)));
       return all.equals(result) ? events : result;
     } catch (CommandRejectedException e) {
       throw new IllegalStateException("events() cannot reject a command that is applied", e);
@@ -464,10 +460,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    Draft whole = snapshots.draft(now, Optional.empty(), Repertoire.FULL);
-    return Optional.of(new LogicalState(
-        types.version() + " (typed " + CanonicalEncoder.FORM + ")",
-        out -> out.write(snapshots.canonical(whole))));
+    return Optional.of(ComparedState.of(types, snapshots.content(now), context));
   }
 
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */

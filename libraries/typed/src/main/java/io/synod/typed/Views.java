@@ -1,7 +1,6 @@
 package io.synod.typed;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 
 /**
  * Finds sets that show another part of the state, although their class does not say so. Restored,
@@ -56,10 +54,15 @@ final class Views {
         && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
   }
 
-  /** Empties the range for a moment. An empty one cannot be tried, and may show any whole set. */
+  /**
+   * Empties the range for a moment, because no read tells a view from a copy. An empty one cannot
+   * be tried, and may show any whole set.
+   */
   private static <E> boolean showsAny(Set<E> range, List<SortedSet<?>> all) {
     if (range.isEmpty()) {
       return all.stream().anyMatch(set -> set.getClass() == range.getClass() && !isRange(set));
+    } else if (all.stream().noneMatch(set -> set != range && set.getClass() == range.getClass())) {
+      return false;
     }
     LongSupplier ofOthers =
         () -> all.stream().filter(set -> set != range).mapToLong(Set::size).sum();
@@ -73,25 +76,14 @@ final class Views {
     }
   }
 
-  /** Nothing shows which EnumSet a wrapper has. So this inverts them all for a moment. */
   private Optional<Candidate> ofEnumSet(Set<Object> mutable) {
-    List<Object> enumSets = mutable.stream().filter(EnumSet.class::isInstance).toList();
-    List<Candidate> wrappers = enumSets.isEmpty() ? List.of()
-        : candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
-    List<Object[]> before = wrappers.stream().map(one -> one.set.toArray()).toList();
-    enumSets.forEach(set -> invert((EnumSet<?>) set));
-    try {
-      return IntStream.range(0, wrappers.size())
-          .filter(i -> !Arrays.equals(before.get(i), wrappers.get(i).set.toArray()))
-          .mapToObj(wrappers::get).findFirst();
-    } finally {
-      enumSets.forEach(set -> invert((EnumSet<?>) set));
-    }
-  }
-
-  private static <E extends Enum<E>> void invert(EnumSet<E> set) {
-    EnumSet<E> others = EnumSet.complementOf(set);
-    set.clear();
-    set.addAll(others);
+    Wrappers probe = new Wrappers();
+    List<Candidate> wrappers =
+        candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
+    return probe.anyBehind(wrappers.stream().map(Candidate::set).toList(),
+            mutable.stream().filter(EnumSet.class::isInstance).toList())
+        .flatMap(shown -> wrappers.stream()
+            .filter(one -> probe.anyBehind(List.of(one.set), List.of(shown)).isPresent())
+            .findFirst());
   }
 }

@@ -4,7 +4,16 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +28,16 @@ final class Wrappers {
       named(JDK + "Unmodifiable", JDK + "Synchronized", JDK + "Checked");
   private static final ClassValue<Boolean> IMMUTABLE = named(
       "java.util.ImmutableCollections$", JDK + "Empty", JDK + "Singleton", JDK + "CopiesList",
-      "com.google.common.collect.Immutable", "kotlin.collections.Empty");
+      "com.google.common.collect.Immutable", "kotlin.collections.Empty", Unordered.class.getName());
   private static final ClassValue<Boolean> BUILT =
       named(KOTLIN + "ListBuilder", KOTLIN + "SetBuilder", KOTLIN + "MapBuilder");
-  private static final ClassValue<Boolean> RANDOM =
-      named("java.util.ImmutableCollections$Set", "java.util.ImmutableCollections$Map");
+  private static final ClassValue<Boolean> RANDOM = named("java.util.ImmutableCollections$Set",
+      "java.util.ImmutableCollections$Map", Unordered.class.getName());
+  /** What serialization shows of {@code Set.of}, {@code Map.of} and {@code List.of}. */
+  private static final String OF = "java.util.CollSer";
+  /** Also the views of their keys and values. */
+  private static final ClassValue<Boolean> HASHED =
+      named("java.util.Hash", "java.util.concurrent.ConcurrentHashMap");
 
   /** Null until it is needed. */
   private Probe probe;
@@ -53,20 +67,58 @@ final class Wrappers {
   }
 
   /** Whether each JVM draws another order for it. */
-  static boolean hasRandomOrder(Object value) {
-    return RANDOM.get(value.getClass());
+  boolean hasRandomOrder(Object container) {
+    return isRandom(container, content(container));
+  }
+
+  /** The same, or it has the order of a hash table. */
+  boolean hasNoOrder(Object container) {
+    Object content = content(container);
+    return isRandom(container, content) || HASHED.get(content.getClass())
+        && !(content instanceof LinkedHashMap<?, ?> || content instanceof LinkedHashSet<?>);
+  }
+
+  private static boolean isRandom(Object container, Object content) {
+    return RANDOM.get(content.getClass()) || content.getClass().getName().equals(OF)
+        && (container instanceof Set<?> || container instanceof Map<?, ?>);
+  }
+
+  /** Spares the look behind a wrapper that promises an order. */
+  private Object content(Object value) {
+    return !isWrapper(value) || value instanceof List<?> || value instanceof SortedSet<?>
+        || value instanceof SortedMap<?, ?> ? value : behind(value);
   }
 
   /** The collection or map behind all wrappers; any other value as it is. */
   Object unwrap(Object value) {
-    if (!WRAPPER.get(value.getClass())) {
+    if (!isWrapper(value)) {
       return value;
     }
+    // Some collections show a stand-in: those that nobody can change, and EnumSet.
+    Object found = behind(value);
+    return found instanceof Iterable<?> || found instanceof Map<?, ?> ? found : value;
+  }
+
+  private Object behind(Object wrapper) {
+    return probing(stream -> Objects.requireNonNullElse(stream.next(wrapper), wrapper));
+  }
+
+  /** One of these distinct sets that is behind one of the wrappers, even if it has a stand-in. */
+  <T> Optional<T> anyBehind(List<?> wrappers, List<T> sets) {
+    return probing(stream -> {
+      wrappers.forEach(stream::next);
+      return sets.stream().filter(set -> stream.next(set) == null).findFirst();
+    });
+  }
+
+  private <T> T probing(Function<Probe, T> user) {
     try {
       if (probe == null) {
         probe = new Probe();
       }
-      return probe.behind(value);
+      T result = user.apply(probe);
+      probe.reset();
+      return result;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -81,12 +133,16 @@ final class Wrappers {
       enableReplaceObject(true);
     }
 
-    Object behind(Object wrapper) throws IOException {
-      found = null;
-      writeObject(wrapper);
-      reset();
-      // Some collections show a stand-in: those that nobody can change, and EnumSet.
-      return found instanceof Iterable<?> || found instanceof Map<?, ?> ? found : wrapper;
+    /** The first object in that one which is no wrapper; null if it was seen since the reset. */
+    Object next(Object value) {
+      try {
+        writeObject(value);
+        return found;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      } finally {
+        found = null;
+      }
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -80,6 +81,19 @@ class InitialStateTest {
         teams(new TreeSet<>(Comparator.reverseOrder()), ROWS).describeOrigin().orElseThrow();
     assertThatThrownBy(() -> teams(new TreeSet<>(), ROWS).acceptOrigin(reversed))
         .hasMessageContaining("Teams.all");
+  }
+
+  @Test
+  void aNullFieldIsAValueOfItsOwn() throws IOException {
+    Types<Mapped> types = Types.of(1, Mapped.class).add(2, Scan.class);
+    Replica<Mapped> replica = new Replica<>(types, new Mapped(null, 1));
+    byte[] withNull = replica.machine().describeOrigin().orElseThrow();
+    mapped(null, 1).acceptOrigin(withNull);
+    replica.restore(replica.snapshot());
+    assertThat(replica.machine().state().rows).isNull();
+    assertThatThrownBy(() -> mapped(Map.of(), 1).acceptOrigin(withNull))
+        .hasMessageContaining("Mapped.rows");
+    assertThatThrownBy(() -> tabled(null)).hasMessageContaining("Tabled.rows is null");
   }
 
   sealed interface Pet {}

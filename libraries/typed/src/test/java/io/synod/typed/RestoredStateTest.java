@@ -12,23 +12,30 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.Vector;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kotlin.collections.CollectionsKt;
@@ -46,6 +53,9 @@ class RestoredStateTest {
   private static final List<Supplier<Object>> KINDS = List.of(ArrayList::new, LinkedList::new,
       ArrayDeque::new, LinkedHashSet::new, TreeSet::new, PriorityQueue::new, LinkedHashMap::new,
       TreeMap::new, CopyOnWriteArrayList::new, () -> new LinkedHashMap<>(4, 1, true),
+      HashMap::new, HashSet::new, ConcurrentHashMap::new, ConcurrentHashMap::newKeySet,
+      () -> new HashMap<>(Map.of("a", "b")), Vector::new, Stack::new, CopyOnWriteArraySet::new,
+      ConcurrentLinkedQueue::new, () -> Collections.synchronizedMap(new HashMap<>()),
       () -> new TreeSet<>(ByLength.SHORT_FIRST), () -> new PriorityQueue<>(ByLength.SHORT_FIRST),
       () -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER),
       () -> new ConcurrentSkipListSet<>(Comparator.<String>reverseOrder()),
@@ -90,6 +100,10 @@ class RestoredStateTest {
       for (int left = random.nextInt(40) == 0 ? 600 : 1; left > 0; left--) {
         change(content, random);
       }
+      if (random.nextInt(10) == 0) {
+        (content instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) content)
+            .removeIf(one -> Objects.hashCode(one) % 8 != 0);
+      }
       shelf.table.put(random.nextInt(3), new Box<>(null, Long.toString(seed)));
       return boxes.toString() + shelf.table.scan(3);
     }
@@ -98,7 +112,9 @@ class RestoredStateTest {
     private static void change(Object content, Random random) {
       String text = (random.nextBoolean() ? "a" : "A") + random.nextInt(1 << random.nextInt(20));
       String orNull = random.nextInt(5) == 0 ? null : text;
-      if (content instanceof Map<?, ?> map) {
+      if (content instanceof Map<?, ?> map && random.nextBoolean()) {
+        ((Map<String, String>) map).merge(text, text, (before, given) -> given);
+      } else if (content instanceof Map<?, ?> map) {
         ((Map<String, String>) map).put(text, map instanceof ConcurrentMap ? text : orNull);
       } else if (content instanceof Queue<?> queue && random.nextInt(4) == 0) {
         queue.poll();
@@ -135,7 +151,7 @@ class RestoredStateTest {
 
   @Test
   void aReplicaThatIsRestoredAgainAndAgainEqualsOneThatReplays() throws IOException {
-    for (int seed = 0; seed < 40; seed++) {
+    for (int seed = 0; seed < (Boolean.getBoolean("test.thorough") ? 1_000 : 40); seed++) {
       Random random = new Random(seed);
       Replica<Shelf> replaying = replica(Feature.HIGHEST_LEVEL);
       Replica<Shelf> restoring = replica(Feature.HIGHEST_LEVEL);
@@ -203,6 +219,7 @@ class RestoredStateTest {
     assertThatThrownBy(holding(Feature.HIGHEST_LEVEL, whole, view)::snapshot)
         .hasMessageContaining("Box.content is a view");
     assertThat(whole).hasToString(before);
+    assertThat(holding(Feature.HIGHEST_LEVEL, whole, view).logicalContent()).isNotEmpty();
     assertThat(holding(Feature.HIGHEST_LEVEL, view, EnumSet.of(Colour.RED),
         new TreeSet<>(List.of("a", "c"))).snapshot()).isNotEmpty();
   }

@@ -123,7 +123,8 @@ public final class RocksStateMachine<S> extends ForwardingStateMachine implement
     LogicalState inHeap = typed.logicalState(context).orElseThrow();
     RocksStore.View view = store().view();
     SnapshotContent tables = StoredTables.canonical(typed, view.content());
-    return Optional.of(new LogicalState(inHeap.version() + " on disk", new SnapshotContent() {
+    String version = inHeap.version() + StoredTables.form(typed, context);
+    return Optional.of(new LogicalState(version, new SnapshotContent() {
       @Override
       public void writeTo(OutputStream out) throws IOException {
         inHeap.content().writeTo(out);

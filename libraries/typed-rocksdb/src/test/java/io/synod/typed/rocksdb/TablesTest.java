@@ -3,10 +3,12 @@ package io.synod.typed.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.log.AppliedCommand;
 import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
@@ -296,6 +298,35 @@ class TablesTest {
     assertThatThrownBy(inQuery ? () -> client(disk).query(new Lenient(KEY))
         : () -> client(disk).submit(new Forgiving(KEY)))
         .isInstanceOf(UncheckedIOException.class).hasMessageContaining("checksum");
+  }
+
+  @Test
+  void aStateIsNotComparedWithOneInWhichAMapHasBecomeATable(@TempDir Path other)
+      throws IOException {
+    RocksStateMachine<Before> before = new RocksStateMachine<>(
+        Types.of(1, Before.class).add(2, Key.class), new Before(Map.of(), new TreeMap<>()));
+    before.open(other);
+    StateMachine.Context log = new StateMachine.Context() {
+      @Override
+      public InstanceId instance() {
+        return InstanceId.NONE;
+      }
+
+      @Override
+      public long timeMillis() {
+        return 0;
+      }
+
+      @Override
+      public int logFormat() {
+        return Feature.COMPARABLE_BYTES.level();
+      }
+    };
+    List<LogicalState> states =
+        List.of(before.logicalState(log).orElseThrow(), disk.logicalState(log).orElseThrow());
+    states.forEach(state -> state.content().release());
+    before.close();
+    assertThat(states).extracting(LogicalState::version).doesNotHaveDuplicates();
   }
 
   @Test

@@ -106,10 +106,10 @@ record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<
     } catch (CommandRejectedException | OlderReleaseException | UncheckedIOException e) {
       throw e; // the last two may concern this replica alone
     } catch (RuntimeException e) {
-      // The message of an exception can differ between JVMs, so only the log gets it.
+      // An exception can differ between JVMs and releases, so only the log gets it.
       Warnings.log("the transaction " + id.unique() + " aborts, because its parts fail: " + e);
-      throw new CommandRejectedException("its parts fail together, with "
-          + e.getClass().getName() + "; the log of a replica has more");
+      throw new CommandRejectedException(
+          "its parts fail together; the log of a replica has more");
     }
   }
 
