@@ -283,6 +283,7 @@ class OtherVersionClientTest {
     Watch watch = time.client(One.TYPES, group::submit,
         (mode, least, query) -> group.read(mode, InstanceId.NONE, query))
         .watch(new One.All(), seen::add);
+    assertThat(seen).hasSize(1);
     for (Two.Job next : List.of(PLAIN, job(Two.Stage.LOST, Map.of()))) {
       server.machine().state().all.set(0, next);
       timers.remove().run();
