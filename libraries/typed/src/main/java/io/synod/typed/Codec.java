@@ -66,6 +66,7 @@ final class Codec {
   private final ValueCodecs values;
   /** Kept for its buffer. A decoder is cheaper to create than to point at other bytes. */
   private final Encoder encoder = new Encoder(kryo);
+  private final Encoder compared = new ComparedEncoder(kryo);
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -102,16 +103,17 @@ final class Codec {
     kryo.register(Undeclared.class, new ValueSerializer(Undeclared.codec(values)), UNDECLARED);
     results.put(Announcement.class, values.of(Integer.class));
     types.numbers().forEach((number, type) -> register(types, type, FIRST_OF_APPLICATION + number));
-    if (types.numbers().containsValue(Transactions.class)) {
-      for (int i = 0; i < Extensions.TYPES.size(); i++) {
-        register(types, Extensions.TYPES.get(i), FIRST_OF_TRANSACTIONS + i);
-      }
-    }
+    List<Class<?>> extensions = types.numbers().containsValue(Transactions.class)
+        ? Extensions.TYPES : types.later().map(any -> Extensions.STORED).orElse(List.of());
+    extensions.forEach(
+        type -> register(types, type, FIRST_OF_TRANSACTIONS + Extensions.TYPES.indexOf(type)));
+    types.later().ifPresent(
+        layout -> new LaterTypes(layout, values).addTo(kryo, FIRST_OF_APPLICATION));
   }
 
   private void register(Types<?> types, Class<?> type, int number) {
     Serializer<?> serializer = type.isRecord() ? new RecordSerializer(type, values)
-        : type.isEnum() ? new EnumSerializer(type)
+        : type.isEnum() ? new EnumSerializer(type, values.since(type))
         : new ValueSerializer(types.ownValues().get(type).codec());
     kryo.register(type, serializer, number);
     resultOf(type, types.state()).ifPresent(result -> addResult(type, result));
@@ -197,6 +199,16 @@ final class Codec {
     return out.take();
   }
 
+  byte[] encodeEvent(Object event, int active, Repertoire allowed) {
+    kryo.setMaxDepth(MAX_REQUEST_DEPTH);
+    return encode(event, forOutcome(active, allowed));
+  }
+
+  /** Below the full repertoire, results and events must have the bytes of earlier releases. */
+  private Encoder forOutcome(int active, Repertoire allowed) {
+    return (allowed == Repertoire.FULL ? compared : encoder).restart(active, allowed);
+  }
+
   /** Whether only a cluster with {@link Feature#ORDINARY_VALUES} can read that request. */
   boolean needsOrdinaryValues(Object request) {
     encode(request);
@@ -273,7 +285,7 @@ final class Codec {
     try {
       decoder.setPosition(VERSION_BYTES);
       Object value = decoder.object();
-      if (decoder.isAtEnd() && decoder.version() <= version) {
+      if (decoder.isAtEnd() && decoder.version() <= version && decoder.enumVersion() <= active) {
         return family.cast(value);
       }
     } catch (RuntimeException e) {
@@ -293,12 +305,20 @@ final class Codec {
   }
 
   /**
-   * The result of a command or query, without the fields of later versions than the active one.
+   * The result of a command, without the fields of later versions than the active one.
    * Does not throw, because the command has taken effect.
    */
   byte[] encodeResult(Object request, Object result, int active, Repertoire allowed) {
+    return encodeReply(request, result, active, forOutcome(active, allowed));
+  }
+
+  /** The same for the answer to a query, which nobody stores or compares. */
+  byte[] encodeAnswer(Object query, Object answer, int active) {
+    return encodeReply(query, answer, active, encoder.restart(active, Repertoire.FULL));
+  }
+
+  private byte[] encodeReply(Object request, Object result, int active, Encoder out) {
     kryo.setMaxDepth(MAX_DEPTH);
-    Encoder out = encoder.restart(active, allowed);
     if (result == null) {
       out.writeByte(NULL);
       return out.take();
@@ -307,7 +327,11 @@ final class Codec {
       out.writeByte(VALUE);
       results.get(request.getClass()).write(out, result);
     } catch (RuntimeException e) {
-      return withoutResult(NOT_ENCODED, String.valueOf(e.getMessage()));
+      // A JVM words its own exceptions as it likes, and drops their texts in hot code.
+      boolean varies = out == compared
+          && !(e instanceof IllegalArgumentException || e instanceof KryoException);
+      return withoutResult(NOT_ENCODED, !varies ? String.valueOf(e.getMessage())
+          : "writing it throws a " + e.getClass().getSimpleName() + ": check its declared type");
     }
     if (out.version() <= active || isNewQuery(request, active)) {
       return out.take();
@@ -330,6 +354,10 @@ final class Codec {
   /** The answer to a query that a {@link Guard} does not allow now. */
   byte[] encodeHeldBack(String reason) {
     return withoutResult(HELD_BACK, reason);
+  }
+
+  static boolean hasValue(byte[] result) {
+    return result.length > 0 && result[0] == VALUE;
   }
 
   static boolean isHeldBack(byte[] answer) {
@@ -368,7 +396,7 @@ final class Codec {
               new String(in.block(), StandardCharsets.UTF_8));
       }
     } catch (KryoException | IllegalArgumentException | DateTimeException e) {
-      throw new ResultNotEncodedException("a newer release of the application wrote it, or " + e);
+      throw new ResultNotEncodedException("this client cannot read it: " + e.getMessage());
     }
   }
 }

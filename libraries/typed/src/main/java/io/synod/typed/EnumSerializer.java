@@ -1,7 +1,6 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
@@ -14,9 +13,11 @@ final class EnumSerializer extends Serializer<Object> {
   private final Object[] constants;
   /** For each constant the version that added it. */
   private final List<Integer> since = new ArrayList<>();
+  private final int typeSince;
 
-  EnumSerializer(Class<?> type) {
+  EnumSerializer(Class<?> type, int typeSince) {
     super(false, true);
+    this.typeSince = typeSince;
     constants = type.getEnumConstants();
     constants(type).forEach(constant -> since.add(RecordSerializer.since(constant)));
   }
@@ -34,10 +35,15 @@ final class EnumSerializer extends Serializer<Object> {
     return fields;
   }
 
+  static String constant(Class<?> type, long position) {
+    return "constant number " + (position + 1) + " of " + type.getSimpleName();
+  }
+
   @Override
   public void write(Kryo kryo, Output output, Object value) {
     int position = ((Enum<?>) value).ordinal();
-    ((Encoder) output).uses(since.get(position));
+    Encoder out = (Encoder) output;
+    out.uses(Math.max(since.get(position), out.allowed() == Repertoire.REQUEST ? typeSince : 1));
     output.writeVarInt(position, true);
   }
 
@@ -45,9 +51,10 @@ final class EnumSerializer extends Serializer<Object> {
   public Object read(Kryo kryo, Input input, Class<?> type) {
     int position = input.readVarInt(true);
     if (position < 0 || position >= constants.length) {
-      throw new KryoException(type + " with the position " + position);
+      return ((Decoder) input).unknown(constant(type, position));
     }
     ((Decoder) input).uses(since.get(position));
+    ((Decoder) input).usesEnum(typeSince);
     return constants[position];
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.bytes.HeapBytes;
@@ -10,6 +11,8 @@ import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +109,13 @@ final class Tables {
 
   private static byte[] first(int table) {
     return new byte[] {(byte) table};
+  }
+
+  /** The positions of their fields, as a short text. */
+  String positions() {
+    BitSet all = new BitSet();
+    places.forEach(place -> all.set(place.number));
+    return HexFormat.of().formatHex(all.toByteArray());
   }
 
   int version() {
@@ -239,7 +249,13 @@ final class Tables {
     BiConsumer<byte[], byte[]> decoding(BiConsumer<Object, Object> each) {
       return (key, value) -> {
         if (key[0] == (byte) number) {
-          each.accept(decodeKey(key), decode(value));
+          Map.Entry<Object, Object> entry;
+          try {
+            entry = Map.entry(decodeKey(key), decode(value));
+          } catch (KryoException e) {
+            throw StateCopy.unreadable(e);
+          }
+          each.accept(entry.getKey(), entry.getValue());
         }
       };
     }
@@ -267,8 +283,8 @@ final class Tables {
     private byte[] encode(Object value) {
       return types.use(codec -> {
         try {
-          return encode(
-              new SnapshotEncoder(codec.forState(), 1, repertoire), AS_IN_SNAPSHOT, value);
+          return encode(new SnapshotEncoder(codec.forState(), 1, repertoire)
+              .with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
         } catch (IllegalArgumentException e) {
           return encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
         }
