@@ -58,10 +58,18 @@ class CanonicalEncoder extends Encoder {
     List<byte[]> each = new ArrayList<>(entries.size());
     for (T entry : entries) {
       writer.accept(entry);
+      copying(position() - start);
       each.add(Arrays.copyOfRange(getBuffer(), start, position()));
       setPosition(start);
     }
     each.sort(Arrays::compare);
     each.forEach(this::writeBytes);
+    dropped(each.size(), position() - start);
   }
+
+  /** An entry of so many bytes is about to be copied for sorting. */
+  void copying(int bytes) {}
+
+  /** So many of these copies, with so many bytes in all, are no longer needed. */
+  void dropped(int copies, int bytes) {}
 }

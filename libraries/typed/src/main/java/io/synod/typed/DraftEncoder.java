@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * Makes a {@link Draft}. Of a large collection with immutable content it copies only the
  * references, which is many times faster than to encode it.
  */
-final class DraftEncoder extends SnapshotEncoder {
+class DraftEncoder extends SnapshotEncoder {
   private static final int LARGE = 256;
 
   private final Kryo kryo;

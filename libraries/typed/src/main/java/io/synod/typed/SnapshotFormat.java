@@ -56,14 +56,6 @@ final class SnapshotFormat {
     });
   }
 
-  /** The same for a {@link ComparedState}, in which a view counts by its content. */
-  Draft content(ReplicatedState state) {
-    return types.use(codec -> {
-      DraftEncoder out = new DraftEncoder(codec.forState(), state.version(), Repertoire.FULL);
-      return new Draft(state.version(), write(out, state, Optional.empty()), out.gaps());
-    });
-  }
-
   private static byte formatOf(Repertoire repertoire) {
     return repertoire == Repertoire.BASIC ? BASIC : FULL;
   }
@@ -73,7 +65,7 @@ final class SnapshotFormat {
     return Codec.format(snapshot) == FULL ? Repertoire.FULL : Repertoire.BASIC;
   }
 
-  private static byte[] write(
+  static byte[] write(
       SnapshotEncoder out, ReplicatedState state, Optional<Agreement> agreement) {
     out.writeBytes(new byte[] {0, 0, formatOf(out.allowed())});
     out.writeVarInt(state.version(), true);

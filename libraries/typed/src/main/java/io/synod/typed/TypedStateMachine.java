@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
+import io.synod.api.heap.HeapUse;
 import io.synod.api.log.Position;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
@@ -460,7 +461,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    return Optional.of(ComparedState.of(types, snapshots.content(now), context));
+    return Optional.of(ComparedState.of(types, now, context, HeapUse::now));
   }
 
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */

@@ -6,6 +6,7 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.effect.Snapshots;
+import io.synod.api.heap.HeapShortException;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.StateHash;
@@ -52,6 +53,17 @@ class StateComparisonTest extends ComparingNodes {
     assertThat(machine(N3).released).as("the replay computes no hash; one view is a probe").isOne();
     assertThat(warning(N3)).isPresent();
     run(4000);
+    assertThat(warning(N1)).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatIsShortOfHeapSaysThatItSkips() {
+    start();
+    machine(N3).fault = state -> {
+      throw new HeapShortException();
+    };
+
+    assertThat(compare().missing().get(N3)).contains("skipped the comparison", "-Xmx");
     assertThat(warning(N1)).isEmpty();
   }
 

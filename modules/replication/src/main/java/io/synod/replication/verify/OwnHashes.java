@@ -1,6 +1,7 @@
 package io.synod.replication.verify;
 
 import io.synod.api.effect.Snapshots;
+import io.synod.api.heap.HeapShortException;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
 import io.synod.api.model.InstanceId;
@@ -31,6 +32,7 @@ final class OwnHashes {
   private int running;
   private long lastNanos;
   private boolean wasOffered;
+  private boolean warnedOfHeap;
 
   OwnHashes(NodeContext context, Applier applier, Snapshots snapshots) {
     this.context = context;
@@ -72,7 +74,7 @@ final class OwnHashes {
     try {
       state = Objects.requireNonNull(machine.logicalState(applier), "it returned null");
     } catch (Throwable thrown) { // user code may throw anything
-      keep(none(at, UserCode.threw("logicalState()", thrown)));
+      keep(failed(at, "logicalState()", thrown));
       return;
     } finally {
       lastNanos = context.clock().nanos() - began;
@@ -87,8 +89,17 @@ final class OwnHashes {
     keep(new StateHash(at, HashStatus.HASHING, "", ""));
     snapshots.hash(state.content(),
         hash -> ended(state, began, new StateHash(at, HashStatus.DONE, state.version(), hash)),
-        thrown -> ended(
-            state, began, none(at, UserCode.threw("writeTo() of the logical state", thrown))));
+        thrown -> ended(state, began, failed(at, "writeTo() of the logical state", thrown)));
+  }
+
+  private StateHash failed(InstanceId at, String method, Throwable thrown) {
+    if (!(thrown instanceof HeapShortException)) {
+      return none(at, UserCode.threw(method, thrown));
+    } else if (!warnedOfHeap) {
+      warnedOfHeap = true;
+      context.log().warn("skips comparisons of its state while " + thrown.getMessage());
+    }
+    return none(at, "it has skipped the comparison, because " + thrown.getMessage());
   }
 
   private void ended(LogicalState state, long began, StateHash result) {
