@@ -3,6 +3,7 @@ package io.synod.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.synod.api.model.Release;
+import io.synod.runtime.config.HeapShare;
 import io.synod.security.PlainFailure;
 import io.synod.security.PlainText;
 import io.synod.server.backup.BackupCommand;
@@ -68,6 +69,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs a command and ends the process with the command's exit code. */
   public static void main(String[] args) {
+    HeapShare.own();
     int code = ServerCommand.of(args).map(Main::run)
         .orElseGet(() -> commandLineFor(args).execute(args));
     System.out.flush();

@@ -2,6 +2,7 @@ package io.synod.serving.space;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * One limit for the bytes that wait in the queues of many replicas. The fuller all are, the shorter
@@ -14,12 +15,17 @@ public final class QueueBudget {
   /** This part of the limit is divided evenly. */
   private static final int RESERVED = 8;
 
-  private final long limit;
+  private final LongSupplier limits;
   private final AtomicLong total = new AtomicLong();
   private final AtomicInteger accounts = new AtomicInteger();
 
   public QueueBudget(long limit) {
-    this.limit = limit;
+    this(() -> limit);
+  }
+
+  /** With a limit that may change. */
+  public QueueBudget(LongSupplier limits) {
+    this.limits = limits;
   }
 
   public Account open() {
@@ -37,6 +43,7 @@ public final class QueueBudget {
     /** What is larger than the budget is taken while little else waits, or it never would be. */
     @Override
     public synchronized boolean take(long bytes) {
+      long limit = limits.getAsLong();
       long reserved = limit / RESERVED;
       long free = limit - reserved - total.get() - Math.min(bytes, limit / 2);
       boolean fits = held <= GREED * free || held + bytes <= reserved / Math.max(1, accounts.get());
@@ -51,7 +58,7 @@ public final class QueueBudget {
       holds(Math.max(0, held - bytes));
     }
 
-    /** So many bytes wait now, whatever was taken. */
+    @Override
     public synchronized void holds(long bytes) {
       if (!closed && bytes != held) {
         total.addAndGet(bytes - held);

@@ -10,4 +10,7 @@ public interface QueueSpace {
 
   /** Bytes that were taken wait no more. */
   default void release(long bytes) {}
+
+  /** So many bytes wait now, whatever was taken. */
+  default void holds(long bytes) {}
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * of them as the heap has. This never affects the result of {@code apply}.
  */
 public final class HeapShare {
+  private static final String OWN = "io.synod.heap.own";
   private static final int QUEUE = 8;
   private static final int LOG = 16;
   private static final int WHOLE_LOG = 4;
@@ -34,6 +35,16 @@ public final class HeapShare {
       Map.entry("synod.transport.local.client-queue", QUEUE));
 
   private HeapShare() {}
+
+  /** Whether this process has declared that it keeps little besides its nodes and their states. */
+  public static boolean isOwn() {
+    return Boolean.getBoolean(OWN);
+  }
+
+  /** Declares that, unless the flags of the JVM say otherwise. Call it before a node starts. */
+  public static void own() {
+    System.getProperties().putIfAbsent(OWN, "true");
+  }
 
   /** The settings with which the parts of a node run in this process. */
   public static Settings limited(NodeConfig config) {

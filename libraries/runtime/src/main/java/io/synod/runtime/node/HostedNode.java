@@ -263,7 +263,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   @Override
   public void end() throws StorageException {
     turn.end();
-    budget.holds(threads.loop().queuedBytes() + core.replication().waitingBytes());
   }
 
   @Override

@@ -50,6 +50,7 @@ import io.synod.serving.gateway.ClientGuide;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
+import io.synod.serving.space.QueueSpace;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -190,8 +191,9 @@ final class LogNode implements NodeKind<Node> {
 
   /** With a handler that stands in front of the core. */
   EventLoop.Turn turn(MessageHandler handler) {
-    return new NodeTurn(
-        core, handler, output().effects(), clients, notifier, threads.completions());
+    QueueSpace space = environment.commons().budget().requests();
+    return new NodeTurn(core, handler, output().effects(), clients, notifier, threads.completions(),
+        () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()));
   }
 
   NodeCore core() {

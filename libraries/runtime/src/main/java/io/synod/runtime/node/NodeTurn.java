@@ -12,7 +12,7 @@ import io.synod.serving.gateway.ClientGateway;
 /** The end of a turn: first the core, then disk and network, then the callers. */
 record NodeTurn(
     NodeCore core, MessageHandler handler, DurabilityRule effects, ClientGateway clients,
-    NodeNotifier notifier, CallerFutures completions)
+    NodeNotifier notifier, CallerFutures completions, Runnable countWaiting)
     implements EventLoop.Turn {
   @Override
   public boolean pending() {
@@ -31,6 +31,7 @@ record NodeTurn(
     effects.runUntilQuiet(handler);
     EventLoop.forgetInterrupt();
     effects.flush();
+    countWaiting.run();
     clients.sendReplies();
     notifier.endOfTurn();
     completions.handOver();

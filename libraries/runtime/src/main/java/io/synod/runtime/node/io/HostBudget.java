@@ -11,6 +11,7 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
 import io.synod.runtime.node.monitor.MachineSpace;
+import io.synod.runtime.node.monitor.SpareHeap;
 import io.synod.runtime.node.snapshot.ArchiveBudget;
 import io.synod.runtime.node.snapshot.ReclaimThreads;
 import io.synod.serving.space.DiskSpace;
@@ -33,8 +34,8 @@ public final class HostBudget {
   private static final double SHARE_OF_MASTER = 1.0 / 16;
 
   private final LogBudget logs;
-  private final QueueBudget messages = new QueueBudget(HeapShare.ofQueues());
-  private final QueueBudget requests = new QueueBudget(HeapShare.ofQueues());
+  private final QueueBudget messages = queues();
+  private final QueueBudget requests = queues();
   /** One executor runs the callbacks of all groups, so their results wait in one queue. */
   private final AtomicLong results = new AtomicLong();
   private final Semaphore replays = new Semaphore(
@@ -55,6 +56,12 @@ public final class HostBudget {
     this.forStatesInHeap = MachineSpace.disk(host.node(), store, host.data(), false);
     this.forStatesOnDisk = MachineSpace.disk(host.node(), store, host.data(), true);
     this.strictest = forStatesInHeap;
+  }
+
+  private static QueueBudget queues() {
+    long share = HeapShare.ofQueues();
+    SpareHeap spare = SpareHeap.forQueue();
+    return new QueueBudget(() -> Math.min(share, spare.bytes()));
   }
 
   /** Looks at the heap and the disk, so it may block. Returns the room on the disk. */
@@ -107,11 +114,6 @@ public final class HostBudget {
 
     public AtomicLong results() {
       return results;
-    }
-
-    /** So many bytes of requests wait at the replica now. */
-    public void holds(long bytes) {
-      ownRequests.holds(bytes);
     }
 
     /**

@@ -21,7 +21,7 @@ public record NodeBudget(LogSpace log, QueueSpace requests, ArchiveBudget logFil
   }
 
   static NodeBudget alone() {
-    return new NodeBudget(new LogMemory(HeapWatch.oldPools())::bytes, QueueSpace.ALL,
+    return new NodeBudget(new LogMemory(HeapWatch.oldPools())::bytes, new SingleQueue(),
         new ArchiveBudget(Long.MAX_VALUE), new ReclaimThreads(), MachineSpace::disk);
   }
 }

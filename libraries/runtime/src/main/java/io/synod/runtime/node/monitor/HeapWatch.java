@@ -1,5 +1,6 @@
 package io.synod.runtime.node.monitor;
 
+import io.synod.api.heap.HeapUse;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -24,28 +25,42 @@ public final class HeapWatch {
   private static final double GARBAGE = 0.05;
 
   private final double part;
+  private final Heap heap;
   private final Supplier<List<MemoryUsage>> usage;
   private final BooleanSupplier collector;
   private final AtomicLong lookedAt = new AtomicLong(System.nanoTime() - CHECK_NANOS);
   private long nextCollection;
+  private boolean wasAbove;
   private volatile boolean full;
 
+  /** In a shared heap, a peak between two looks is no reason to stop the application's threads. */
+  enum Heap { OWN, SHARED }
+
   /**
-   * Watches the heap of this process: only the pools of old objects, because young ones are
+   * Watches a heap that Synod has alone: only the pools of old objects, because young ones are
    * collected soon.
    *
    * @param part the part of a pool that objects in use may fill, from 0 to 1
    */
   public HeapWatch(double part) {
-    this(part, () -> oldPools().stream().map(MemoryPoolMXBean::getUsage).toList(),
+    this(part, Heap.OWN, () -> oldPools().stream().map(MemoryPoolMXBean::getUsage).toList(),
         HeapWatch::collect);
   }
 
   /** {@code collector} returns whether it has collected garbage. */
-  HeapWatch(double part, Supplier<List<MemoryUsage>> usage, BooleanSupplier collector) {
+  HeapWatch(double part, Heap heap, Supplier<List<MemoryUsage>> usage, BooleanSupplier collector) {
     this.part = part;
+    this.heap = heap;
     this.usage = usage;
     this.collector = collector;
+  }
+
+  /** Watches all generations: an application may well fill the old one, and run on. */
+  static HeapWatch shared(double part) {
+    return new HeapWatch(part, Heap.SHARED, () -> {
+      HeapUse use = HeapUse.now();
+      return List.of(new MemoryUsage(0, use.used(), use.capacity(), use.capacity()));
+    }, HeapWatch::collect);
   }
 
   public static List<MemoryPoolMXBean> oldPools() {
@@ -81,9 +96,11 @@ public final class HeapWatch {
   }
 
   boolean look(long now) {
-    if (!isAbove(part)) {
+    boolean lasts = wasAbove || heap == Heap.OWN;
+    wasAbove = isAbove(part);
+    if (!wasAbove) {
       full = false;
-    } else if (full ? now - nextCollection >= 0 : isAbove(part + GARBAGE)) {
+    } else if (full ? now - nextCollection >= 0 : lasts && isAbove(part + GARBAGE)) {
       long start = System.nanoTime();
       full = collector.getAsBoolean() && isAbove(part);
       long pause = PAUSE_PER_COLLECTION * (System.nanoTime() - start);

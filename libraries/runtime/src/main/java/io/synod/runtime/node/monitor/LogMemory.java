@@ -16,6 +16,7 @@ public final class LogMemory {
   private static final double SHORT = 0.7;
 
   private final List<MemoryPoolMXBean> pools;
+  private final SpareHeap spare = SpareHeap.forLog();
   private volatile long lookedAt = System.nanoTime() - CHECK_NANOS;
   private volatile long bytes = HeapShare.ofLog(false);
 
@@ -28,7 +29,8 @@ public final class LogMemory {
     long now = System.nanoTime();
     if (now - lookedAt >= CHECK_NANOS) {
       lookedAt = now;
-      bytes = HeapShare.ofLog(pools.stream().anyMatch(LogMemory::isShort));
+      long share = HeapShare.ofLog(pools.stream().anyMatch(LogMemory::isShort));
+      bytes = Math.min(share, spare.bytes());
     }
     return bytes;
   }

@@ -2,6 +2,7 @@ package io.synod.runtime.node.monitor;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.Storage;
+import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import io.synod.serving.space.Capacity;
@@ -20,7 +21,7 @@ public final class MachineSpace {
 
   /** One for all nodes of a host, because it may request a collection. */
   public static HeapWatch heapWatch() {
-    return new HeapWatch(HEAP_PART);
+    return HeapShare.isOwn() ? new HeapWatch(HEAP_PART) : HeapWatch.shared(HEAP_PART);
   }
 
   /** For the store in this directory. Storage that does not survive the process is never full. */

@@ -15,7 +15,7 @@ class HeapWatchTest {
   private boolean collects = true;
   private long now;
   private final HeapWatch heap = new HeapWatch(
-      0.8, () -> List.of(new MemoryUsage(0, used, 100, 100)), this::collect);
+      0.8, HeapWatch.Heap.OWN, () -> List.of(new MemoryUsage(0, used, 100, 100)), this::collect);
 
   private boolean collect() {
     collections++;
@@ -25,6 +25,19 @@ class HeapWatchTest {
 
   private boolean isFull() {
     return heap.look(now);
+  }
+
+  @Test
+  void aShortPeakOfASharedHeapCausesNoCollection() {
+    HeapWatch shared = new HeapWatch(0.8, HeapWatch.Heap.SHARED,
+        () -> List.of(new MemoryUsage(0, used, 100, 100)), this::collect);
+    for (long next : new long[] {99, 70, 99}) {
+      used = next;
+      assertThat(shared.look(now)).isFalse();
+    }
+    assertThat(collections).isZero();
+    live = 99;
+    assertThat(shared.look(now)).isTrue();
   }
 
   @Test
