@@ -33,7 +33,8 @@ public final class InstalledPlugins {
   }
 
   /**
-   * Loads the plugins with {@link ServiceLoader}.
+   * Loads the plugins with {@link ServiceLoader}. Synod's own are found also if no service file
+   * lists them.
    *
    * @param loader null is the system class loader
    * @throws ServiceConfigurationError if a plugin cannot be loaded for another reason than its
@@ -84,6 +85,10 @@ public final class InstalledPlugins {
       explain(listed().keySet().stream().filter(name -> !loaded.containsKey(name)).toList(),
           failures);
     }
+    Map<String, URL> tried = failures.isEmpty() ? Map.of() : listed();
+    ShippedPlugins.CLASSES.stream()
+        .filter(name -> !loaded.containsKey(name) && !tried.containsKey(name))
+        .forEach(name -> ShippedPlugins.create(name, loader).ifPresent(usable::add));
   }
 
   private void admit(String name, Plugin plugin) {
@@ -124,7 +129,7 @@ public final class InstalledPlugins {
         + " (docs/upgrading.md), or remove the jar");
   }
 
-  private static ServiceConfigurationError cannotLoad(String what, Throwable failure) {
+  static ServiceConfigurationError cannotLoad(String what, Throwable failure) {
     Throwable cause = failure.getCause();
     return new ServiceConfigurationError(
         what + ": " + failure + (cause == null ? "" : ": " + cause), failure);

@@ -4,6 +4,7 @@ import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.ShippedPlugins;
 import io.synod.api.transport.ClientTransport;
 import io.synod.codec.KryoCodec;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class ClientTransports {
   public static ClientTransport open(String name, String cluster, Settings settings) {
     List<String> known = new ArrayList<>();
     InstalledPlugins installed =
-        InstalledPlugins.find(Thread.currentThread().getContextClassLoader());
+        InstalledPlugins.find(ShippedPlugins.loaderFor(ClientTransports.class));
     for (Plugin plugin : installed.usable()) {
       if (plugin instanceof Plugins.TransportPlugin transport) {
         if (transport.name().equals(name)) {

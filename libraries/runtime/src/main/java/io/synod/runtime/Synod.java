@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.ShippedPlugins;
 import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -33,7 +34,7 @@ public final class Synod {
    * @param more keys of the program that embeds the node, such as the ports of a server
    */
   public static Catalog catalog(List<Setting<?>> more) throws InvalidConfigurationException {
-    return Catalog.discover(Synod.class.getClassLoader(), more);
+    return Catalog.discover(ShippedPlugins.loaderFor(Synod.class), more);
   }
 
   /**

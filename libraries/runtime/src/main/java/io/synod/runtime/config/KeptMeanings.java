@@ -50,7 +50,9 @@ final class KeptMeanings {
     if (owner.isEmpty()) {
       warnOfOtherName(RuntimeSettings.CLUSTER);
     }
-    warnOfOtherName(MasterSettings.KEY);
+    if (catalog.keys().containsKey(MasterSettings.KEY.key())) { // only its plugin declares it
+      warnOfOtherName(MasterSettings.KEY);
+    }
     for (Setting<?> setting : catalog.keys().values()) {
       if (setting.type() != String.class) {
         keepNumber(setting);

@@ -1,8 +1,12 @@
 package io.synod.runtime.config;
 
+import io.synod.api.plugin.Plugin;
 import io.synod.runtime.config.text.SpellingHints;
+import java.net.URL;
+import java.security.CodeSource;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
 /** The plugins of Synod that applications add themselves. */
 final class OptionalArtifacts {
@@ -26,8 +30,20 @@ final class OptionalArtifacts {
    */
   static String hint(String plugin, Collection<String> known) {
     String artifact = ARTIFACTS.get(plugin);
-    return artifact == null ? SpellingHints.hint(plugin, known)
+    return artifact == null ? SpellingHints.hint(plugin, known) + inFatJar()
         : "; add the dependency io.synod:" + artifact + (plugin.equals(NOT_IN_PACKAGES)
             ? ", or, for an installed server, unpack the archive synod_plugins" : "");
+  }
+
+  private static String inFatJar() {
+    Optional<String> own = jarOf(OptionalArtifacts.class);
+    return own.isPresent() && own.equals(jarOf(Plugin.class))
+        ? "; if the plugin is in this fat jar, merge the files in META-INF/services when you pack"
+            + " it (docs/embedding.md)" : "";
+  }
+
+  private static Optional<String> jarOf(Class<?> type) {
+    return Optional.ofNullable(type.getProtectionDomain().getCodeSource())
+        .map(CodeSource::getLocation).map(URL::getPath).filter(path -> path.endsWith(".jar"));
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.runtime.config.file;
 
+import io.synod.api.plugin.ShippedPlugins;
 import io.synod.runtime.config.Interpolation;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.file.FileEntries.Entry;
@@ -159,8 +160,7 @@ final class PropertiesFile {
   }
 
   private boolean includeResource(String name) throws IOException, InvalidConfigurationException {
-    ClassLoader loader = Optional.ofNullable(Thread.currentThread().getContextClassLoader())
-        .orElse(ClassLoader.getSystemClassLoader());
+    ClassLoader loader = ShippedPlugins.loaderFor(PropertiesFile.class);
     try (InputStream in = loader.getResourceAsStream(name)) {
       if (in != null) {
         read(Path.of(name), into.bytes(name, in));
