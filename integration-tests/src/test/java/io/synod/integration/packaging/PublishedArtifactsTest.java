@@ -17,12 +17,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a project gets that depends on the published artifacts. Needs the jars of this build. */
 @Tag("slow")
@@ -117,6 +120,33 @@ class PublishedArtifactsTest {
     }
     assertThat(twice).isEmpty();
     assertThat(java("-p", joined(all), "--validate-modules")).doesNotContain("java.lang.module.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"synod, io.synod", "synod, io.synod.runtime", "synod-client, io.synod.client"})
+  void aNamedModuleNeedsNoFlags(String artifact, String module, @TempDir Path own)
+      throws Exception {
+    boolean isNode = artifact.equals("synod");
+    String jars = joined(isNode ? application : artifacts.classPath(artifact));
+    String address = FreePorts.HOST + ":" + FreePorts.one();
+    Path file = Files.writeString(own.resolve("n1.yaml"), "synod: {node: n1, variant: abd,"
+        + " members: 'n1@" + address + "', data: '" + own.resolve("data") + "'}");
+    String start = isNode
+        ? "io.synod.runtime.Synod.node().configuration(java.nio.file.Path.of(a[0]))"
+            + ".startRegisters()"
+        : "io.synod.client.SynodClient.builder(a[1]).node(a[2]).build()";
+    Path main = Files.writeString(own.resolve("Main.java"), "package app; public class Main {"
+        + " public static void main(String[] a) throws Exception { " + start + ".close();"
+        + " System.out.println(Main.class.getModule() + \" has run\"); }}");
+    Path descriptor = Files.writeString(
+        own.resolve("module-info.java"), "module app { requires " + module + "; }");
+    String classes = own.resolve("classes").toString();
+
+    assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err,
+        "-p", jars, "-d", classes, main.toString(), descriptor.toString())).isZero();
+    assertThat(
+        java("-p", jars + ":" + classes, "-m", "app/app.Main", file.toString(), "c", address))
+        .contains("module app has run");
   }
 
   @Test
