@@ -5,18 +5,17 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The files in use from a directory with keys. Changed files replace them only if others would
- * accept the new certificate. Thread-safe.
+ * The files in use from a directory with keys, or from another {@link KeySource}. Changed files
+ * replace them only if others would accept the new certificate. Thread-safe.
  */
 public final class KeyDirectory {
   private static final SafeLog LOG = SafeLog.of(Keys.class);
   private static final Duration REMINDER = Duration.ofDays(1);
 
-  private final Path directory;
+  private final KeySource source;
   private final Optional<Identity> owner;
   private final Clock clock;
   private final boolean logs;
@@ -33,14 +32,19 @@ public final class KeyDirectory {
    */
   public KeyDirectory(Path directory, Optional<Identity> owner, Clock clock, boolean logs)
       throws IOException {
-    this.directory = directory;
+    this(new KeySource.Directory(directory), owner, clock, logs);
+  }
+
+  KeyDirectory(KeySource source, Optional<Identity> owner, Clock clock, boolean logs)
+      throws IOException {
+    this.source = source;
     this.owner = owner;
     this.clock = clock;
     this.logs = logs;
     try {
-      this.files = KeyFiles.of(KeyFiles.contents(directory));
+      this.files = source.changes(Optional.empty()).orElseThrow();
     } catch (IOException e) {
-      throw new IOException("cannot use the keys in " + directory + ": " + e.getMessage(), e);
+      throw new IOException("cannot use the keys in " + source + ": " + e.getMessage(), e);
     }
   }
 
@@ -53,9 +57,8 @@ public final class KeyDirectory {
   public synchronized void refresh() {
     Optional<String> before = refusal;
     try {
-      List<byte[]> contents = KeyFiles.contents(directory);
-      refusal = files.isFrom(contents) ? Optional.empty() : replaceBy(KeyFiles.of(contents));
-    } catch (IOException e) {
+      refusal = source.changes(Optional.of(files)).flatMap(this::replaceBy);
+    } catch (IOException | RuntimeException e) { // also of an application's trust manager
       refusal = Optional.of(String.valueOf(e.getMessage()));
     }
     if (logs) {
@@ -76,7 +79,7 @@ public final class KeyDirectory {
       files = next;
       nextReminder = Instant.MIN;
       if (logs) {
-        LOG.info("uses the changed certificates in {}", directory);
+        LOG.info("uses the changed certificates in {}", source);
       }
     }
     return flaw;
@@ -84,7 +87,7 @@ public final class KeyDirectory {
 
   private Optional<String> foreign(KeyFiles some) {
     return owner.filter(own -> !some.identities().contains(own)).map(own ->
-        "the certificate in " + directory + " is not that of " + own.name() + ": it has no name "
+        "the certificate in " + source + " is not that of " + own.name() + ": it has no name "
             + own.uri());
   }
 
@@ -123,11 +126,11 @@ public final class KeyDirectory {
   }
 
   private String goesOn(String reason) {
-    return "goes on with the earlier certificates of " + directory + ": " + reason;
+    return "goes on with the earlier certificates of " + source + ": " + reason;
   }
 
   private String renewal(Validity validity, Instant now) {
-    return "in " + directory + ", " + validity.describe(now) + ". New connections need a valid"
+    return "in " + source + ", " + validity.describe(now) + ". New connections need a valid"
         + " one: check the clock, or renew it with 'synod keys' (docs/security.md)";
   }
 }

@@ -22,7 +22,7 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * The contents of a directory with keys, checked. The files have the names that Kubernetes gives
- * them in a secret.
+ * them in a secret. The managers of an application can stand in for them.
  */
 final class KeyFiles {
   static final String AUTHORITY = "ca.crt";
@@ -31,6 +31,10 @@ final class KeyFiles {
   /** What Java passes to trust managers in a handshake of TLS 1.3. */
   private static final String TLS13_KEY_EXCHANGE = "UNKNOWN";
 
+  /** What messages call the parts. */
+  private record Names(String authority, String certificate) {}
+
+  private final Names names;
   private final List<byte[]> contents;
   private final X509Certificate[] chain;
   private final PrivateKey key;
@@ -38,16 +42,35 @@ final class KeyFiles {
   /** Of the authority that has signed the chain; empty if it is not among the trusted ones. */
   private final Optional<Validity> authority;
 
-  private KeyFiles(List<byte[]> contents, X509Certificate[] chain, PrivateKey key,
+  private KeyFiles(Names names, List<byte[]> contents, X509Certificate[] chain, PrivateKey key,
       X509TrustManager trust) {
+    this.names = names;
     this.contents = contents;
     this.chain = chain;
     this.key = key;
     this.trust = trust;
-    this.authority = Stream.of(trust.getAcceptedIssuers())
+    this.authority = issuers(trust).stream()
         .filter(one -> Stream.of(chain).anyMatch(link -> isSignedBy(link, one)))
-        .map(one -> Validity.of("the certificate of the authority in " + AUTHORITY, one))
+        .map(one -> Validity.of("the certificate of the authority in " + names.authority(), one))
         .max(Comparator.comparing(Validity::end));
+  }
+
+  /** Trust managers of applications often return null. */
+  static List<X509Certificate> issuers(X509TrustManager trust) {
+    X509Certificate[] issuers = trust.getAcceptedIssuers();
+    return issuers == null ? List.of() : List.of(issuers);
+  }
+
+  /** Returns {@code before} if it has the same certificates and authorities. */
+  static KeyFiles ofManagers(
+      X509Certificate[] chain, PrivateKey key, X509TrustManager trust, Optional<KeyFiles> before) {
+    List<byte[]> contents = Stream.concat(Stream.of(chain).map(X509Certificate::getSignature),
+        issuers(trust).stream().map(X509Certificate::getSignature).sorted(Arrays::compare))
+        .toList();
+    Names names = new Names(
+        "the application's trust manager", "'" + chain[0].getSubjectX500Principal() + "'");
+    return before.filter(same -> same.isFrom(contents))
+        .orElseGet(() -> new KeyFiles(names, contents, chain.clone(), key, trust));
   }
 
   private static boolean isSignedBy(X509Certificate certificate, X509Certificate signer) {
@@ -79,10 +102,11 @@ final class KeyFiles {
 
   /** Of each certificate of the chain that the other side checks. */
   List<Validity> validities() {
-    List<X509Certificate> trusted = List.of(trust.getAcceptedIssuers());
-    return Stream.concat(Stream.of(Validity.of("the certificate " + CERTIFICATE, chain[0])),
+    List<X509Certificate> trusted = issuers(trust);
+    return Stream.concat(Stream.of(Validity.of("the certificate " + names.certificate(), chain[0])),
         Stream.of(chain).skip(1).takeWhile(link -> !trusted.contains(link))
-            .map(link -> Validity.of("an intermediate certificate in " + CERTIFICATE, link)))
+            .map(link ->
+                Validity.of("an intermediate certificate in " + names.certificate(), link)))
         .toList();
   }
 
@@ -105,8 +129,9 @@ final class KeyFiles {
         trust.checkServerTrusted(chain(), TLS13_KEY_EXCHANGE);
       }
       return Optional.empty();
-    } catch (CertificateException e) {
-      return Optional.of("those who trust " + AUTHORITY + " would refuse " + CERTIFICATE + ": "
+    } catch (CertificateException | RuntimeException e) { // an application's may throw anything
+      return Optional.of("those who trust " + names.authority() + " would refuse "
+          + names.certificate() + ": "
           + (hasAuthority() ? e.getMessage() : "another authority has signed it"));
     }
   }
@@ -117,12 +142,11 @@ final class KeyFiles {
 
   /** Whether the files had these contents. */
   boolean isFrom(List<byte[]> others) {
-    for (int i = 0; i < contents.size(); i++) {
-      if (!Arrays.equals(contents.get(i), others.get(i))) {
-        return false;
-      }
-    }
-    return true;
+    return Arrays.deepEquals(contents.toArray(), others.toArray());
+  }
+
+  List<byte[]> contents() {
+    return contents;
   }
 
   static List<byte[]> contents(Path directory) throws IOException {
@@ -141,7 +165,8 @@ final class KeyFiles {
     X509Certificate[] chain = certificates(CERTIFICATE, contents.get(1));
     PrivateKey key = PrivateKeys.read(KEY, contents.get(2), CERTIFICATE, chain[0].getPublicKey());
     try {
-      return new KeyFiles(contents, chain, key, trust(authorities));
+      return new KeyFiles(
+          new Names(AUTHORITY, CERTIFICATE), contents, chain, key, trust(authorities));
     } catch (GeneralSecurityException e) {
       throw new IOException(AUTHORITY + " cannot be used: " + e.getMessage(), e);
     }

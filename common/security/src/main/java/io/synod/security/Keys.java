@@ -47,14 +47,15 @@ public final class Keys {
       new ScheduledThreadPoolExecutor(1, Keys::thread);
   private Optional<Future<?>> following = Optional.empty();
 
-  private Keys(KeyDirectory directory) throws IOException {
+  private Keys(KeyDirectory directory, Optional<TlsManagers> managers) throws IOException {
     this.directory = directory;
     handshakes.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     handshakes.allowCoreThreadTimeOut(true);
     try {
       context = SSLContext.getInstance(PROTOCOL);
-      context.init(new KeyManager[] {new Own()},
-          new TrustManager[] {new PeerTrust(() -> current().trust())}, null);
+      PeerTrust trust = managers.map(TlsManagers::trust).map(PeerTrust::ofApplication)
+          .orElseGet(() -> new PeerTrust(() -> current().trust()));
+      context.init(new KeyManager[] {new Own()}, new TrustManager[] {trust}, null);
     } catch (GeneralSecurityException e) {
       throw new IOException("this Java does not support " + PROTOCOL, e);
     }
@@ -71,7 +72,8 @@ public final class Keys {
 
   /** Reads a directory. The message of the exception says which file is missing or wrong. */
   public static Keys open(Path directory) throws IOException {
-    return new Keys(new KeyDirectory(directory, Optional.empty(), Clock.systemUTC(), true));
+    return new Keys(
+        new KeyDirectory(directory, Optional.empty(), Clock.systemUTC(), true), Optional.empty());
   }
 
   /**
@@ -87,13 +89,24 @@ public final class Keys {
     if (!SecuritySettings.hasKeys(settings)) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(new Keys(new KeyDirectory(Path.of(settings.get(SecuritySettings.KEYS)),
-          owner, Clock.systemUTC(), reports == Reports.LOGGED)));
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          SecuritySettings.KEYS.key() + ": " + e.getMessage(), e);
+    Optional<TlsManagers> managers = TlsManagers.in(settings);
+    String path = settings.get(SecuritySettings.KEYS);
+    if (managers.isPresent() && !path.isEmpty()) {
+      throw new IllegalArgumentException(SecuritySettings.KEYS.key() + " is set, and the"
+          + " application gives its own managers for TLS: remove one of them");
     }
+    KeySource source = managers.isPresent()
+        ? new ManagedKeys(managers.get(), owner) : new KeySource.Directory(Path.of(path));
+    try {
+      return Optional.of(new Keys(
+          new KeyDirectory(source, owner, Clock.systemUTC(), reports == Reports.LOGGED), managers));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(origin(settings) + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static String origin(Settings settings) {
+    return TlsManagers.in(settings).isPresent() ? "tls(…)" : SecuritySettings.KEYS.key();
   }
 
   /** As {@link #of(Settings)}, but changed files count only if they name this node. */
@@ -108,12 +121,12 @@ public final class Keys {
   public static Optional<String> validationError(Settings settings, String node) {
     if (SecuritySettings.hasKeys(settings) && SecuritySettings.isNone(settings)) {
       return Optional.of(SecuritySettings.SECURITY.key() + " = none contradicts "
-          + SecuritySettings.KEYS.key() + ": remove one of them. To allow connections with and"
+          + origin(settings) + ": remove one of them. To allow connections with and"
           + " without TLS during a change, choose mixed");
     }
     try {
       return ofNode(settings, node, Reports.NONE).flatMap(keys -> keys.directory.validationError())
-          .map(error -> SecuritySettings.KEYS.key() + ": " + error);
+          .map(error -> origin(settings) + ": " + error);
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }

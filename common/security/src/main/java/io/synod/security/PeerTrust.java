@@ -9,7 +9,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Checks the certificate of the other side. */
-final class PeerTrust extends X509ExtendedTrustManager {
+class PeerTrust extends X509ExtendedTrustManager {
   private final Supplier<X509TrustManager> authorities;
 
   /** {@code authorities} is asked for each handshake. */
@@ -17,9 +17,30 @@ final class PeerTrust extends X509ExtendedTrustManager {
     this.authorities = authorities;
   }
 
+  /** An application's manager may have checks only in the methods that get the connection. */
+  static PeerTrust ofApplication(X509TrustManager manager) {
+    if (!(manager instanceof X509ExtendedTrustManager extended)) {
+      return new PeerTrust(() -> manager);
+    }
+    return new PeerTrust(() -> manager) {
+      @Override
+      public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+          throws CertificateException {
+        extended.checkClientTrusted(chain, type, engine);
+      }
+
+      @Override
+      public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+          throws CertificateException {
+        extended.checkServerTrusted(chain, type, engine);
+        requireNode(chain);
+      }
+    };
+  }
+
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return authorities.get().getAcceptedIssuers();
+    return KeyFiles.issuers(authorities.get()).toArray(X509Certificate[]::new);
   }
 
   @Override
@@ -32,6 +53,10 @@ final class PeerTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type)
       throws CertificateException {
     authorities.get().checkServerTrusted(chain, type);
+    requireNode(chain);
+  }
+
+  private static void requireNode(X509Certificate[] chain) throws CertificateException {
     if (Identity.in(chain[0]).stream().noneMatch(one -> one.role() == Role.NODE)) {
       throw new CertificateException("the certificate of the server is not that of a node: it has"
           + " no name such as " + Identity.node("n1").uri());

@@ -53,7 +53,7 @@ public final class SecuritySettings {
 
   /** Whether the configuration has certificates. */
   public static boolean hasKeys(Settings settings) {
-    return !settings.get(KEYS).isEmpty();
+    return !settings.get(KEYS).isEmpty() || TlsManagers.in(settings).isPresent();
   }
 
   /** Whether the node has certificates, but allows connections without TLS, too. */

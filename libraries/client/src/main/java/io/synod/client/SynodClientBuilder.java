@@ -4,6 +4,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.SecuritySettings;
+import io.synod.security.TlsManagers;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -11,12 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 
 /** Configures and starts a {@link SynodClient}. Not for use by several threads at once. */
 public final class SynodClientBuilder {
   private final String cluster;
   private final List<PeerAddress> nodes = new ArrayList<>();
   private Settings settings = Settings.DEFAULTS;
+  private Optional<TlsManagers> tls = Optional.empty();
   private String transportName = "netty";
   private ClientTransport transport;
   private Optional<Executor> executor = Optional.empty();
@@ -57,6 +61,19 @@ public final class SynodClientBuilder {
     return this;
   }
 
+  /**
+   * Uses TLS with the application's managers instead of {@link #keys}. Of each array, the first
+   * manager for X.509 counts. The key manager must have a certificate that names a user by a URI
+   * such as {@code synod:write:alice}. Both are asked again for new connections. They have no
+   * effect on a transport that is passed as an object.
+   *
+   * @throws IllegalArgumentException if an array is null, or has no manager for X.509
+   */
+  public SynodClientBuilder tls(KeyManager[] keyManagers, TrustManager[] trustManagers) {
+    tls = Optional.of(TlsManagers.of(keyManagers, trustManagers));
+    return this;
+  }
+
   /** The name of the transport plugin; {@code netty} by default. */
   public SynodClientBuilder transport(String name) {
     this.transportName = name;
@@ -89,7 +106,8 @@ public final class SynodClientBuilder {
     if (transport != null) {
       return SynodClient.start(this, transport, false);
     }
-    return SynodClient.start(this, ClientTransports.open(transportName, cluster, settings), true);
+    Settings all = tls.map(managers -> managers.addedTo(settings)).orElse(settings);
+    return SynodClient.start(this, ClientTransports.open(transportName, cluster, all), true);
   }
 
   String cluster() {

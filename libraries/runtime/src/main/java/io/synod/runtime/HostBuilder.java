@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 
 /**
  * Configures and starts hosts, each of which runs many groups. Not for use by several threads at
@@ -62,6 +64,12 @@ public final class HostBuilder {
   /** As {@link NodeBuilder#settings}. */
   public HostBuilder settings(List<Setting<?>> more) {
     keys.settings(more);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#tls}. The certificate names this host as a node. */
+  public HostBuilder tls(KeyManager[] keyManagers, TrustManager[] trustManagers) {
+    keys.tls(keyManagers, trustManagers);
     return this;
   }
 

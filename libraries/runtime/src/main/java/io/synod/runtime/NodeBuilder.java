@@ -17,6 +17,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.replication.limits.SkippedCommand;
+import io.synod.runtime.config.ApplicationTls;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
@@ -27,6 +28,7 @@ import io.synod.runtime.node.NodeStarter;
 import io.synod.runtime.wiring.HostAssembly;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.Overrides;
+import io.synod.security.TlsManagers;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +38,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 
 /**
  * Configures and starts nodes. Not for use by several threads at once. One builder can start
@@ -49,6 +53,7 @@ public final class NodeBuilder {
   private Optional<NodeConfig> resolved = Optional.empty();
   private Optional<Executor> executor = Optional.empty();
   private final List<NodeObserver> observers = new ArrayList<>();
+  private ApplicationTls tls = new ApplicationTls(Optional.empty());
   private StateMachine machine;
 
   NodeBuilder() {}
@@ -58,6 +63,7 @@ public final class NodeBuilder {
     more.addAll(other.more);
     bindings = other.bindings;
     file = other.file;
+    tls = other.tls;
     resolved = other.resolved;
     executor = other.executor;
     observers.addAll(other.observers);
@@ -114,6 +120,20 @@ public final class NodeBuilder {
    */
   public NodeBuilder executor(Executor callers) {
     executor = Optional.of(callers);
+    return this;
+  }
+
+  /**
+   * Uses TLS with the application's managers instead of the files in {@code synod.keys}, which must
+   * not be set. Of each array, the first manager for X.509 counts. The key manager must have a
+   * certificate that names this node by a URI such as {@code synod:node:n1}. The node asks it about
+   * every second, without a connection, so it may renew the certificate. The trust manager is asked
+   * in each handshake. Both are called on several threads.
+   *
+   * @throws IllegalArgumentException if an array is null, or has no manager for X.509
+   */
+  public NodeBuilder tls(KeyManager[] keyManagers, TrustManager[] trustManagers) {
+    tls = new ApplicationTls(Optional.of(TlsManagers.of(keyManagers, trustManagers)));
     return this;
   }
 
@@ -251,7 +271,7 @@ public final class NodeBuilder {
   /** The keys and bindings of this builder, for a host. Later calls do not change them. */
   HostAssembly forHost() throws InvalidConfigurationException {
     HostAssembly host = new HostAssembly(new Overrides(bindings, List.copyOf(observers)),
-        Synod.catalog(more), new ConfigurationInputs(file, overrides, System.getenv()));
+        tls.in(Synod.catalog(more)), new ConfigurationInputs(file, overrides, System.getenv()));
     refuseExposure(host.config());
     return host;
   }
@@ -261,8 +281,8 @@ public final class NodeBuilder {
     Optional.ofNullable(machine).ifPresent(received::add);
     resolved.ifPresent(received::add);
     Overrides application = new Overrides(bindings, received);
-    return resolved.isPresent() ? application.apply(resolved.get()) : application.apply(
-        Synod.catalog(more), new ConfigurationInputs(file, overrides, System.getenv()));
+    return resolved.isPresent() ? application.apply(tls.in(resolved.get())) : application.apply(
+        tls.in(Synod.catalog(more)), new ConfigurationInputs(file, overrides, System.getenv()));
   }
 
   private NodeAssembly startable() throws InvalidConfigurationException {

@@ -4,6 +4,7 @@ import io.synod.abd.AbdSettings;
 import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.host.HostSettings;
 import io.synod.node.leader.LeaderPreference;
@@ -36,6 +37,7 @@ public final class Catalog {
   private final List<String> leftOut = new ArrayList<>();
   private final Set<String> ofNoPlugin = new TreeSet<>();
   private ClassLoader loader = Catalog.class.getClassLoader();
+  private Settings preset = Settings.DEFAULTS;
 
   private Catalog() {
     for (Slot slot : Slot.values()) {
@@ -105,6 +107,7 @@ public final class Catalog {
     catalog.leftOut.addAll(leftOut);
     catalog.ofNoPlugin.addAll(ofNoPlugin);
     catalog.loader = loader;
+    catalog.preset = preset;
     for (Plugin plugin : plugins) {
       catalog.options.get(plugin.slot()).put(plugin.name(), plugin);
       if (plugin.slot().isChosen()) {
@@ -116,6 +119,17 @@ public final class Catalog {
       throw new InvalidConfigurationException(catalog.errors);
     }
     return catalog;
+  }
+
+  /** A copy whose configurations all have these values, which are objects and have no key. */
+  Catalog withPreset(Settings objects) throws InvalidConfigurationException {
+    Catalog catalog = with(List.of());
+    catalog.preset = objects;
+    return catalog;
+  }
+
+  Settings preset() {
+    return preset;
   }
 
   /** The plugins of a slot by name, sorted by name. */

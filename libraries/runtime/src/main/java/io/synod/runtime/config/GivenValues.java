@@ -42,7 +42,7 @@ public final class GivenValues {
 
   /** The values of all keys; one that is wrong is reported, and has its default. */
   Settings settings(BiConsumer<Setting<?>, String> wrong) {
-    Settings settings = Settings.DEFAULTS;
+    Settings settings = catalog.preset();
     for (Setting<?> setting : catalog.keys().values()) {
       try {
         settings = with(settings, setting);

@@ -139,8 +139,10 @@ public record NodeConfig(
    * certificates. Empty if it may start. Programs can still read and explain such a configuration.
    */
   public Optional<String> exposure() {
-    return module(Slot.TRANSPORT, Plugins.TransportPlugin.class).remote()
+    Plugins.TransportPlugin transport = module(Slot.TRANSPORT, Plugins.TransportPlugin.class);
+    return transport.remote()
         ? SecuritySettings.validationError(RuntimeSettings.LISTEN, listen, settings)
+            .or(() -> ApplicationTls.ignoredBy(transport, settings))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
+import io.synod.security.TlsManagers;
 import io.synod.storage.file.SharedDisk;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class DiskPlugin implements Plugins.Passive {
       "how long a passive disk may take to answer before it counts as failed");
 
   /** Kept beyond a connection, so that a wrong file leaves the earlier certificate in use. */
-  private final Map<List<String>, Optional<Keys>> keys = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Optional<Keys>> keys = new ConcurrentHashMap<>();
 
   /** For the service loader. */
   public DiskPlugin() {}
@@ -84,7 +85,8 @@ public final class DiskPlugin implements Plugins.Passive {
   }
 
   private Optional<Keys> keysOf(NodeId node, Settings settings) {
-    return keys.computeIfAbsent(List.of(node.name(), settings.get(SecuritySettings.KEYS)),
+    return keys.computeIfAbsent(
+        List.of(node.name(), settings.get(SecuritySettings.KEYS), TlsManagers.in(settings)),
         key -> Keys.ofNode(settings, node.name(), Keys.Reports.NONE));
   }
 }
