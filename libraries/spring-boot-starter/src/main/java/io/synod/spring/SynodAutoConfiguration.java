@@ -13,8 +13,13 @@ import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.security.SafeLog;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -29,6 +34,7 @@ import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -73,10 +79,10 @@ public class SynodAutoConfiguration {
   @ConditionalOnMissingBean
   Node synodNode(
       StateMachine machine, ObjectProvider<Module> bindings,
-      ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application)
-      throws Exception {
+      ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
+      TestContexts others) throws Exception {
     NodeBuilder builder = Synod.node().stateMachine(machine);
-    keys(application).forEach(builder::set);
+    configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
     return builder.start();
@@ -88,19 +94,31 @@ public class SynodAutoConfiguration {
   @ConditionalOnMissingBean
   Host synodHost(
       GroupMachines machines, ObjectProvider<Module> bindings,
-      ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application)
-      throws Exception {
+      ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
+      TestContexts others) throws Exception {
     HostBuilder builder = Synod.host().machines(machines::create);
-    keys(application).forEach(builder::set);
+    configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
     return builder.start();
   }
 
-  private static Map<String, String> keys(ConfigurableApplicationContext application)
-      throws InvalidConfigurationException {
-    return SynodProperties.of(
-        application.getEnvironment(), Synod.catalog().keys(), SafeLog.of("io.synod.node")::warn);
+  @Bean
+  TestContexts synodTestContexts(ConfigurableApplicationContext application) {
+    return new TestContexts(application.getEnvironment());
+  }
+
+  private static void configure(ConfigurableApplicationContext application, TestContexts others,
+      BiConsumer<String, String> set, BiConsumer<KeyManager[], TrustManager[]> tls)
+      throws InvalidConfigurationException, IOException {
+    Map<String, String> keys = SynodProperties.of(application.getEnvironment(),
+        Synod.catalog(List.of(SynodProperties.BUNDLE)).keys(), SafeLog.of("io.synod.node")::warn);
+    String bundle = keys.remove(SynodProperties.BUNDLE.key());
+    if (bundle != null && !bundle.isEmpty()) {
+      BundleManagers managers = new BundleManagers(application.getBean(SslBundles.class), bundle);
+      tls.accept(new KeyManager[] {managers}, new TrustManager[] {managers});
+    }
+    others.separated(keys).forEach(set);
   }
 
   @Bean

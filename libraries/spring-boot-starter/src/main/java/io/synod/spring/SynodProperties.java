@@ -22,6 +22,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** The properties {@code synod.*} of an application. */
 final class SynodProperties {
+  /** The only key that the starter itself reads. */
+  static final Setting<String> BUNDLE = Setting.text("synod.ssl.bundle", "",
+      "name of the SSL bundle with the certificate of this node, instead of synod.keys");
+
   private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("synod");
   /** The system properties of the relocated libraries, which are no keys of a node. */
   private static final ConfigurationPropertyName SHADED = PREFIX.append("shaded");

@@ -30,7 +30,8 @@ class ConfigurationMetadataTest {
         .filter(plugin -> plugin.getClass().getName().matches(PLUGINS_OF_SYNOD)).toList();
     assertThat(plugins).as("add the missing plugins to the pom.xml of this module")
         .extracting(plugin -> plugin.getClass().getName()).containsAll(ofThisProject());
-    String expected = json(Catalog.of(plugins, List.of()).keys().values().stream().toList());
+    String expected = json(
+        List.copyOf(Catalog.of(plugins, List.of(SynodProperties.BUNDLE)).keys().values()));
     if (Boolean.getBoolean("renew")) {
       Files.writeString(METADATA, expected);
     }

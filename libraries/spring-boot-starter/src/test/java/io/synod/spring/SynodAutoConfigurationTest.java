@@ -13,6 +13,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,6 +40,8 @@ import org.springframework.context.event.EventListener;
 
 @Tag("slow")
 class SynodAutoConfigurationTest {
+  private static final String PASSWORD = "secret";
+
   @TempDir
   private Path directory;
 
@@ -173,6 +178,51 @@ class SynodAutoConfigurationTest {
         assertThat(seen).contains(LivenessState.CORRECT).endsWith(LivenessState.BROKEN);
       });
     }
+  }
+
+  @Test
+  void onlyInATestDoesASecondContextGetAClusterOfItsOwn() throws Exception {
+    String test = TestContexts.MARK + "=true";
+    try (ConfigurableApplicationContext first = start(Application.class, test);
+        ConfigurableApplicationContext second = start(Application.class, test)) {
+      assertThat(submit(second.getBean(Node.class), (byte) 1)).isInstanceOf(Outcome.Applied.class);
+      assertThat(submit(first.getBean(Node.class), (byte) 1)).isInstanceOf(Outcome.Applied.class);
+      assertThatThrownBy(() -> start(Application.class)).hasStackTraceContaining("is in use");
+    }
+  }
+
+  @Test
+  void aNodeFollowsItsSslBundle(@TempDir Path stores) throws Exception {
+    List<String> properties = new ArrayList<>(List.of("synod.ssl.bundle=b100"));
+    for (int days : new int[] {100, 200}) {
+      Path file = store(stores.resolve(days + ".p12"), "n1", "synod:node:n1", days);
+      for (String kind : List.of(".keystore", ".truststore")) {
+        properties.add("spring.ssl.bundle.jks.b" + days + kind + ".location=" + file.toUri());
+        properties.add("spring.ssl.bundle.jks.b" + days + kind + ".password=" + PASSWORD);
+      }
+    }
+    try (ConfigurableApplicationContext application =
+        start(Application.class, properties.toArray(String[]::new))) {
+      Node node = application.getBean(Node.class);
+      Instant first = node.resources().certificateEnd().orElseThrow();
+      DefaultSslBundleRegistry bundles = application.getBean(DefaultSslBundleRegistry.class);
+      bundles.updateBundle("b100", bundles.getBundle("b200"));
+      await().atMost(Duration.ofMinutes(1))
+          .until(() -> node.resources().certificateEnd().orElseThrow().isAfter(first));
+    }
+    properties.removeIf(property -> property.contains("truststore"));
+    assertThatThrownBy(() -> start(Application.class, properties.toArray(String[]::new)))
+        .hasStackTraceContaining("has no truststore");
+  }
+
+  /** A PKCS12 file with a certificate that is its own authority. */
+  private static Path store(Path file, String alias, String uri, int days) throws Exception {
+    assertThat(new ProcessBuilder(
+        Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
+        "-J-XX:TieredStopAtLevel=1", "-keyalg", "EC", "-keystore", file.toString(), "-storepass",
+        PASSWORD, "-alias", alias, "-dname", "CN=" + alias, "-ext", "san=uri:" + uri,
+        "-validity", Integer.toString(days)).start().waitFor()).isZero();
+    return file;
   }
 
   @Test
