@@ -121,7 +121,7 @@ class InjectedPluginsTest {
 
   private static SimulatedCluster<Nothing> cluster() {
     return SimulatedCluster.of(Nothing::new).commands(random -> new byte[1]).nodes(3)
-        .faults(Set.of()).seconds(0.1).seeds(1, 1);
+        .faults(Set.of()).seconds(0.1).seeds(1, 1).checkOtherJvms(false);
   }
 
   @Test

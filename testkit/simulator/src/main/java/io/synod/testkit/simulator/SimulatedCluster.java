@@ -20,6 +20,8 @@ import io.synod.testkit.simulator.machine.SnapshotBytes;
 import io.synod.testkit.simulator.program.Coverage;
 import io.synod.testkit.simulator.program.UserProgram;
 import io.synod.testkit.simulator.program.UserScenario;
+import io.synod.testkit.simulator.replay.JvmCheck;
+import io.synod.testkit.simulator.replay.RecordedLogs;
 import io.synod.testkit.simulator.run.ProgramRun;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.typed.Query;
@@ -38,6 +40,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -78,6 +81,8 @@ public final class SimulatedCluster<M extends StateMachine> {
   private String variant = "multi-paxos";
   private final Map<String, Object> keys = new LinkedHashMap<>();
   private ApplicationBindings bindings = ApplicationBindings.NONE;
+  private Optional<Boolean> otherJvms =
+      Optional.ofNullable(System.getProperty("otherJvms")).map(Boolean::valueOf);
   private long first = 1;
   private long last = 50;
   private Function<Simulation, Simulation> options = simulation -> simulation;
@@ -266,6 +271,19 @@ public final class SimulatedCluster<M extends StateMachine> {
     return option(simulation -> simulation.checkCost(cost));
   }
 
+  /**
+   * Whether {@link #check} also replays logs in other JVMs, where {@code Set.of} has another order,
+   * and where identity hashes, locale, time zone and charset differ. They call a copy of your
+   * supplier and initialize the classes that it needs, but do not run your test.
+   *
+   * <p>By default it does, and logs a warning if they cannot make the same state machine. With
+   * true that is a failure. {@code -DotherJvms} gives the value for tests without this call.
+   */
+  public SimulatedCluster<M> checkOtherJvms(boolean check) {
+    otherJvms = Optional.of(check);
+    return this;
+  }
+
   private SimulatedCluster<M> option(Function<Simulation, Simulation> one) {
     // This call only checks the value, so that a wrong one is refused immediately.
     Objects.requireNonNull(one.apply(Simulation.of(new Variants().multiPaxos())));
@@ -273,12 +291,12 @@ public final class SimulatedCluster<M extends StateMachine> {
     return this;
   }
 
-  /** Runs one seed and returns its report. */
+  /** Runs one seed and returns its report. Only {@link #check} uses other JVMs. */
   public SimulationReport run(long seed) {
-    return simulation(seed, new Coverage()).run();
+    return simulation(seed, new Coverage(), UnaryOperator.identity()).run();
   }
 
-  private Simulation simulation(long seed, Coverage coverage) {
+  private Simulation simulation(long seed, Coverage coverage, UnaryOperator<StateMachine> models) {
     UserScenario test = new UserScenario(application(), next,
         hosts.map(HostOptions::groupNames).orElse(List.of(ProgramRun.ONLY_LOG)), transactions,
         List.copyOf(invariants));
@@ -291,7 +309,7 @@ public final class SimulatedCluster<M extends StateMachine> {
         .map(size -> hostOptions(size.hosts(), size.groups(), List.of(configured)))
         .map(HostSimulations::of).orElseGet(() -> Simulation.ofInjected(configured))).seed(seed);
     Supplier<SimulatedProgram> programs =
-        () -> new UserProgram(test, simulation.scenario().seconds(), coverage);
+        () -> new UserProgram(test, simulation.scenario().seconds(), coverage, models);
     return test.needsProgram() ? SimulatedProgram.in(simulation, programs)
         : simulation.application(programs.get().application());
   }
@@ -320,17 +338,19 @@ public final class SimulatedCluster<M extends StateMachine> {
    *
    * @throws AssertionError at the first seed that violates a property; the message contains the
    *     seed, the two facts that contradict each other, how to run this seed alone, and the path of
-   *     a diagram. Also if no transaction has committed in any run, or if typed requests need a
-   *     version that was never active
+   *     a diagram. Also if no transaction has committed in any run, if typed requests need a
+   *     version that was never active, or if {@linkplain #checkOtherJvms another JVM} differs
    */
   public void check() {
     Long only = Long.getLong(SEED);
     long to = only == null ? last : only;
     Coverage coverage = new Coverage();
+    RecordedLogs logs = new RecordedLogs();
     MissedFaults missed = new MissedFaults(
         options.apply(Simulation.of(new Variants().multiPaxos())).scenario());
     for (long seed = only == null ? first : only; seed <= to; seed++) {
-      SimulationReport report = simulation(seed, coverage).run();
+      long current = seed;
+      SimulationReport report = simulation(seed, coverage, one -> logs.around(one, current)).run();
       if (report.firstViolation().isPresent()) {
         throw new AssertionError(message(report, report.firstViolation().get())
             + System.lineSeparator() + aspect(report.firstViolation().get().aspect())
@@ -342,6 +362,17 @@ public final class SimulatedCluster<M extends StateMachine> {
     coverage.gap().filter(any -> only == null).ifPresent(gap -> {
       throw new AssertionError(gap);
     });
+    if (otherJvms.orElse(true)) {
+      new JvmCheck(next.orElse(machine), state).run(logs).ifPresent(this::tell);
+    }
+  }
+
+  private void tell(JvmCheck.Finding finding) {
+    if (finding.kind() == JvmCheck.Kind.VIOLATED
+        || finding.kind() == JvmCheck.Kind.NOT_CHECKED && otherJvms.isPresent()) {
+      throw new AssertionError(finding.message());
+    }
+    LOG.warn(finding.message());
   }
 
   private static String aspect(Aspect aspect) {
@@ -357,7 +388,8 @@ public final class SimulatedCluster<M extends StateMachine> {
           Files.isDirectory(target) ? target : Path.of(System.getProperty("java.io.tmpdir")),
           "synod-" + VariantText.inFileName(report.variant()) + "-seed-" + report.seed() + "-",
           ".html");
-      Diagram.of(simulation(report.seed(), new Coverage()), DiagramRange.of(report)).write(page);
+      Diagram.of(simulation(report.seed(), new Coverage(), UnaryOperator.identity()),
+          DiagramRange.of(report)).write(page);
       return "diagram: " + page.toAbsolutePath();
     } catch (IOException | RuntimeException e) {
       return "there is no diagram: " + e; // the violation matters more

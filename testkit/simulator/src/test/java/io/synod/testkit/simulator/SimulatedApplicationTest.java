@@ -99,7 +99,7 @@ class SimulatedApplicationTest {
 
   private static SimulatedCluster<StateMachine> calm(Types<Bank> types, Object command) {
     return SimulatedCluster.of(release(types)).commands(random -> types.encode(command))
-        .faults(Set.of()).nodes(3).load(2, 100).seconds(3).seeds(1, 1);
+        .faults(Set.of()).nodes(3).load(2, 100).seconds(3).seeds(1, 1).checkOtherJvms(false);
   }
 
   private static SimulatedCluster<StateMachine> transfers(int account, long credit) {
@@ -141,7 +141,7 @@ class SimulatedApplicationTest {
   @Test
   void aSoundApplicationSurvivesAnUpgradeUnderTransactions() {
     transfers(1, 5).upgradeTo(release(TWO)).queries(random -> TWO.encode(new Newer())).seeds(1, 2)
-        .check();
+        .checkOtherJvms(true).check();
   }
 
   @Test

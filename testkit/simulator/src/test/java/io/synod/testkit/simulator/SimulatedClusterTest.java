@@ -26,7 +26,7 @@ class SimulatedClusterTest {
     return SimulatedCluster.of(machine)
         .commands(random -> Account.bytes(1 + random.nextInt(100)))
         .queries(random -> new byte[] {1})
-        .seconds(3).seeds(1, 6);
+        .seconds(3).seeds(1, 6).checkOtherJvms(false);
   }
 
   private static void found(String property, Supplier<? extends StateMachine> machine) {

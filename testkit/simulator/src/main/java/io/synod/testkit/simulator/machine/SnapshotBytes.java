@@ -19,7 +19,7 @@ public final class SnapshotBytes {
     return written(machine.logicalState(null).orElseThrow().content());
   }
 
-  private static byte[] written(SnapshotContent content) {
+  public static byte[] written(SnapshotContent content) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       content.writeTo(out);

@@ -10,6 +10,7 @@ import io.synod.typed.Inspection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** One run of the application of a user, with its upgrade, transactions and invariants. */
 public final class UserProgram implements SimulatedProgram {
@@ -18,6 +19,8 @@ public final class UserProgram implements SimulatedProgram {
   private final UserScenario test;
   private final long faultNanos;
   private final Coverage coverage;
+  /** Decorates each model. */
+  private final UnaryOperator<StateMachine> models;
   private final Optional<Inspection<?>> typed;
   private final Optional<Frontier> frontier;
   private final RollingUpgrade upgrade = new RollingUpgrade();
@@ -27,7 +30,9 @@ public final class UserProgram implements SimulatedProgram {
   private Network network;
 
   /** Refuses what this kind of state machine cannot do with an IllegalArgumentException. */
-  public UserProgram(UserScenario test, double seconds, Coverage coverage) {
+  public UserProgram(
+      UserScenario test, double seconds, Coverage coverage, UnaryOperator<StateMachine> models) {
+    this.models = models;
     this.test = test;
     this.faultNanos = (long) (seconds * EventSimulator.SECOND);
     this.coverage = coverage;
@@ -54,7 +59,8 @@ public final class UserProgram implements SimulatedProgram {
 
   private Application with(Supplier<StateMachine> machines) {
     Application given = test.first();
-    return new Application(machines, () -> TypedReplica.around(given.model().get(), step -> {}),
+    return new Application(machines,
+        () -> models.apply(TypedReplica.around(given.model().get(), step -> {})),
         given.commands().andThen(this::sent),
         given.queries() == null ? null : given.queries().andThen(this::sent),
         machine -> given.state().apply(TypedReplica.inside(RollingUpgrade.unwatched(machine))),
