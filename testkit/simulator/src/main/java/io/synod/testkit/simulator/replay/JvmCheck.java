@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.replay;
 
 import io.synod.api.replication.StateMachine;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,9 @@ public final class JvmCheck {
   private static final List<Set<Trait>> STRANGERS = List.of(
       Set.of(Trait.REVERSED_SETS, Trait.FALLING_HASHES, Trait.LOCALE, Trait.EAST, Trait.CHARSET),
       Set.of(Trait.ROTATED_SETS, Trait.WEST));
+  /** Only the identity hashes of this JVM cannot be imitated, so a plain JVM may differ in them. */
+  private static final Set<Trait> WITH_HASHES =
+      Set.of(Trait.REVERSED_SETS, Trait.FALLING_HASHES, Trait.SCATTERED_HASHES);
 
   private final Supplier<? extends StateMachine> machines;
   private final Judge judge;
@@ -89,11 +93,11 @@ public final class JvmCheck {
         return narrow(jvms, closer.get(), traits, again);
       }
     }
-    return experiment(jvms, script, at, there);
+    return experiment(jvms, script, at, traits, there);
   }
 
-  private Finding experiment(OtherJvms jvms, Script script, int at, List<Reaction> there)
-      throws IOException {
+  private Finding experiment(OtherJvms jvms, Script script, int at, Set<Trait> traits,
+      List<Reaction> there) throws IOException {
     String seen = "at " + script.place(at) + ", it " + script.show(script.here(), at)
         + " here, but in another JVM it " + script.show(there, at);
     List<List<Reaction>> twins = jvms.replay(script.calls(), List.of(PLAIN, PLAIN));
@@ -103,7 +107,7 @@ public final class JvmCheck {
           + " a clock or a random number. Unless only your test does this, replicas will differ");
     }
     int faithful = script.difference(script.here(), plain).orElse(script.calls().size());
-    for (Trait trait : Trait.values()) {
+    for (Trait trait : EnumSet.copyOf(at < faithful ? traits : WITH_HASHES)) {
       List<Reaction> varied = jvms.replay(script.calls(), List.of(Set.of(trait))).get(0);
       OptionalInt first = script.difference(plain, varied);
       if (first.isPresent() && first.getAsInt() <= faithful) {

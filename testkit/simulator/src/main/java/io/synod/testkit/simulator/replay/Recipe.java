@@ -38,7 +38,10 @@ record Recipe(byte[] supplier, List<Variable> variables, List<String> enums,
     StateMachine sample = machines.get();
     Set<Class<?>> roots = new LinkedHashSet<>(supplier.classes());
     roots.add(sample.getClass());
-    Inspection.of(sample).ifPresent(typed -> roots.add(typed.state().getClass()));
+    Optional<Inspection<?>> typed = Inspection.of(sample);
+    if (typed.isPresent()) {
+      roots.addAll(ObjectCopier.write(typed.get().types(), jdk).classes());
+    }
     Set<String> sources = new HashSet<>(List.of(sourceOf(machines.getClass())));
     roots.stream().filter(type -> !ObjectCopier.isOfJdk(type) && !isOfSynod(type))
         .forEach(type -> sources.add(sourceOf(type)));

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The first logs of a simulation with their queries: as much as a new JVM replays in a second. */
 public final class RecordedLogs {
-  private static final int MAX_CALLS = 20_000;
+  private static final int MAX_CALLS = 10_000;
   private static final int MAX_BYTES = 32 << 20;
 
   private final List<Log> logs = new ArrayList<>();

@@ -19,7 +19,7 @@ enum Trait {
 
   private static final class Cause {
     static final String SETS = "the order of Set.of, Map.of, Set.copyOf, Map.copyOf or"
-        + " Collectors.toUnmodifiableSet. Use a sorted or a linked collection";
+        + " toUnmodifiableSet. Use a sorted or a linked collection";
     static final String HASHES = "the hash of an enum, or of an object without hashCode(), as in"
         + " the order of a HashMap. Use an EnumMap, a sorted or a linked collection";
     static final String ZONE = "the default time zone, as in ZoneId.systemDefault(). Name a zone";
