@@ -17,6 +17,8 @@ import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.verify.DivergenceChecks;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides which snapshots the peers of this replica get: a new one for a {@link Rebuild}, and none
@@ -31,6 +33,7 @@ final class SnapshotSupply {
   private final Replica replica;
   private final DivergenceChecks checks;
   private final SnapshotPolicy policy;
+  private final Set<NodeId> refused = new TreeSet<>();
 
   SnapshotSupply(ProtocolStack layers, Replication replication, SnapshotPolicy policy) {
     this.layers = layers;
@@ -48,6 +51,10 @@ final class SnapshotSupply {
       return checks.isSound(m.last());
     } else if (message instanceof FetchDecisions m && !checks.isSound(newest())
         && m.from().before(broadcast.firstIndex()) && !snapshots.archive().has(m.from())) {
+      if (refused.add(from)) {
+        context.log().warn(from + " needs a snapshot, and must get it from another replica: that"
+            + " of this one differs from the state of a majority");
+      }
       giveWayFor(from);
       return false;
     } else if (message instanceof FetchSnapshot m

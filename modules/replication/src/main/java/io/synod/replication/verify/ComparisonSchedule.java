@@ -28,8 +28,10 @@ final class ComparisonSchedule {
   private static final long FIXED_COST_NANOS = Duration.ofMillis(5).toNanos();
   /** An estimate for a state that was never hashed, or has grown since. */
   private static final long NANOS_PER_BYTE = 20;
-  /** Unused time is saved for so long, for groups that work in bursts. */
+  /** Unused time is saved for so long. */
   private static final long SAVED_NANOS = Durations.SELDOM;
+  /** A group that quiesces may borrow so much, and pays it back while it rests. */
+  private static final long BORROWED_NANOS = 10 * Durations.SELDOM;
 
   private final NodeContext context;
   private final Applier applier;
@@ -114,22 +116,22 @@ final class ComparisonSchedule {
     lastNanos = now();
   }
 
-  /** Counts the cost of a comparison. Those of an operator leave no debt. */
+  /** Counts the cost of a comparison. */
   void ended() {
-    long saved = Math.max(0, now() - paidUntil - price());
+    long saved = Math.max(-BORROWED_NANOS, now() - paidUntil - price());
     paidUntil = now() - Math.min(saved, SAVED_NANOS);
   }
 
   /** Called every second. */
   void check() {
-    if (isUrgent() || now() - lastNanos >= everyNanos && isWorthIt()) {
+    if (isUrgent() || now() - lastNanos >= everyNanos && isWorthIt(0)) {
       compare();
     }
   }
 
   /** The group is about to quiesce, so this may be the last chance for long. */
   void beforeRest() {
-    if (isUrgent() || isWorthIt()) {
+    if (isUrgent() || isWorthIt(BORROWED_NANOS)) {
       compare();
     }
   }
@@ -139,8 +141,8 @@ final class ComparisonSchedule {
   }
 
   /** On a full disk, the view would keep deleted files. */
-  private boolean isWorthIt() {
-    return !isFixed && verifier.leads() && hasChanged() && now() - paidUntil >= price()
+  private boolean isWorthIt(long credit) {
+    return !isFixed && verifier.leads() && hasChanged() && now() - paidUntil + credit >= price()
         && !snapshots.isDiskFull();
   }
 
@@ -154,7 +156,7 @@ final class ComparisonSchedule {
   /** The time that pays for one comparison. The groups of a host share one processor. */
   private long price() {
     long bytes = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
-    long cost = FIXED_COST_NANOS + Math.max(own.lastNanos(), bytes * NANOS_PER_BYTE);
+    long cost = FIXED_COST_NANOS + Math.max(own.usualNanos(), bytes * NANOS_PER_BYTE);
     return (long) (PART_OF_TIME * (cost / snapshots.logShare()));
   }
 

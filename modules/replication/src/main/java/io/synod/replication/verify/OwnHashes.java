@@ -30,6 +30,7 @@ final class OwnHashes {
   private final TreeMap<InstanceId, StateHash> hashes = new TreeMap<>();
   private int running;
   private long lastNanos;
+  private long earlierNanos;
   private boolean wasOffered;
 
   OwnHashes(NodeContext context, Applier applier, Snapshots snapshots) {
@@ -53,9 +54,9 @@ final class OwnHashes {
     return wasOffered;
   }
 
-  /** How long the last hash has taken, with its view. */
-  long lastNanos() {
-    return lastNanos;
+  /** How long a hash takes with its view. A single slow one may have waited, or loaded classes. */
+  long usualNanos() {
+    return Math.min(lastNanos, earlierNanos);
   }
 
   /** Hashes the present state. Of several entries in one instance, the first one counts. */
@@ -67,6 +68,7 @@ final class OwnHashes {
       keep(none(at, "it is still computing " + running + " earlier hashes"));
       return;
     }
+    earlierNanos = lastNanos;
     long began = context.clock().nanos();
     Optional<LogicalState> state;
     try {
