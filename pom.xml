@@ -81,6 +81,8 @@
     <module>transport-plugins/shm</module>
     <module>libraries/client</module>
     <module>libraries/metrics</module>
+    <module>common/admin-port</module>
+    <module>libraries/admin</module>
     <module>testkit/junit</module>
     <module>apps/server</module>
     <module>apps/tools</module>
@@ -266,6 +268,8 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-admin-port</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-spring-boot-starter</artifactId><version>${project.version}</version></dependency>

@@ -22,6 +22,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-admin-port</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-disk</artifactId></dependency>
     <!-- The optional parts of the library. -->
     <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><scope>runtime</scope></dependency>
@@ -39,7 +40,6 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -66,7 +66,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Adds the parts of Netty that synod-transport-netty does not have. -->
+        <!-- Adds the admin port, and the parts of Netty that synod-transport-netty does not have. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -75,6 +75,7 @@
             <configuration>
               <artifactSet>
                 <includes>
+                  <include>io.synod.modules:synod-admin-port</include>
                   <include>io.netty:netty-codec-http</include>
                   <include>io.netty:netty-codec-compression</include>
                 </includes>

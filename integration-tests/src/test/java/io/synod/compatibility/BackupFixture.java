@@ -1,10 +1,10 @@
 package io.synod.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import java.nio.file.Path;
 
 /** A backup, and the configuration of the cluster that it is restored to. */

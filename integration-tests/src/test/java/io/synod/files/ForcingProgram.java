@@ -1,5 +1,7 @@
 package io.synod.files;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
 import io.synod.api.model.Ballot;
@@ -22,8 +24,6 @@ import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.store.Journals;
 import io.synod.server.Main;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.storage.file.FileStoragePlugin;
 import io.synod.storage.jdbc.JdbcPlugin;
 import io.synod.storage.rocksdb.RocksStoragePlugin;

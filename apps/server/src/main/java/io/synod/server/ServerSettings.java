@@ -1,5 +1,6 @@
 package io.synod.server;
 
+import io.synod.admin.http.AdminSettings;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
@@ -7,6 +8,7 @@ import io.synod.security.SecuritySettings;
 import io.synod.server.shards.Shards;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The configuration keys of the server: its state, the Redis port and the admin port. */
 public final class ServerSettings {
@@ -87,27 +89,8 @@ public final class ServerSettings {
   /** The file with the users. */
   public static final Setting<String> USERS = SecuritySettings.USERS;
   /** Where the HTTP endpoints are. */
-  public static final Setting<String> ADMIN_LISTEN = Setting.text("synod.admin.listen",
-      "127.0.0.1:8371",
-      "host:port for status, probes, snapshots and members over HTTP; empty: no admin port");
-  /** The token for the admin port. */
-  public static final Setting<String> ADMIN_TOKEN = Setting.text("synod.admin.token", "",
-      "secret that clients without a certificate send to the admin port, as Authorization: Bearer;"
-          + " if set, it also protects a port on a loopback address");
-  /** Further names under which the admin port can be reached. */
-  public static final Setting<String> ADMIN_HOSTS = Setting.text("synod.admin.hosts", "",
-      "host names, separated by commas, under which clients reach the admin port; IP addresses,"
-          + " localhost and the host of synod.admin.listen are always accepted");
-  /** Connections of admin clients. */
-  public static final Setting<Integer> ADMIN_MAX_CONNECTIONS = Setting.integer(
-      "synod.admin.max-connections", 64, 1, 10_000, "HTTP connections to the admin port at once");
-  /** The time-out of an admin client that sends or reads too slowly. */
-  public static final Setting<Duration> ADMIN_STALL_TIMEOUT = Setting.duration(
-      "synod.admin.stall-timeout", Duration.ofSeconds(30), Duration.ofMillis(100),
-      Duration.ofHours(1),
-      "time for sending a whole HTTP request, and again for fetching its answer, before a client"
-          + " is disconnected");
-
+  public static final Setting<String> ADMIN_LISTEN = Setting.text(
+      AdminSettings.LISTEN.key(), "127.0.0.1:8371", AdminSettings.LISTEN.meaning());
   private ServerSettings() {}
 
   /** Whether {@link #KV_STATE} is {@code disk}. */
@@ -122,10 +105,12 @@ public final class ServerSettings {
 
   /** All settings of this class. */
   public static List<Setting<?>> all() {
-    return List.of(RESP_LISTEN, RESP_THREADS, RESP_MAX_CONNECTIONS, RESP_MAX_REQUEST,
-        RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT, RESP_STALL_TIMEOUT,
-        RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN, ADMIN_TOKEN,
-        ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE, KV_SHARDS,
-        KV_SHARD_VARIANT, KV_SHARD_COPIES, KV_RESTORE, RESP_ANNOUNCE);
+    return Stream.<List<Setting<?>>>of(
+        List.of(RESP_LISTEN, RESP_THREADS, RESP_MAX_CONNECTIONS, RESP_MAX_REQUEST,
+            RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT,
+            RESP_STALL_TIMEOUT, RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN),
+        AdminSettings.OF_PORT,
+        List.of(KV_STATE, KV_SHARDS, KV_SHARD_VARIANT, KV_SHARD_COPIES, KV_RESTORE, RESP_ANNOUNCE))
+        .flatMap(List::stream).toList();
   }
 }

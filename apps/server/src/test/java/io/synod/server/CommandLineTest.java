@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.model.Release;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,8 +1,8 @@
 package io.synod.compatibility.surface;
 
-import io.synod.server.admin.AdminServer;
+import io.synod.admin.AdminServer;
+import io.synod.admin.http.AdminResponse;
 import io.synod.server.cli.JsonLine;
-import io.synod.server.http.AdminResponse;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
 import java.lang.reflect.Method;

@@ -1,12 +1,12 @@
 package io.synod.compatibility.surface;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;

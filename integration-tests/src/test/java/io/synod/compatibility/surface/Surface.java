@@ -18,7 +18,8 @@ public record Surface(Map<String, Listing> listings) {
   public static Surface declared() throws Exception {
     PublishedTypes types = PublishedTypes.read();
     CommandLine line = Main.commandLine();
-    ByteCode programs = new ByteCode(PublishedTypes.namesIn("apps/server", "apps/tools"));
+    ByteCode programs =
+        new ByteCode(PublishedTypes.namesIn("common/admin-port", "apps/server", "apps/tools"));
     return new Surface(Map.of(
         "types.txt", JavaTypes.of(types.stable()),
         "configuration.txt", ConfigurationKeys.of(types),

@@ -35,8 +35,12 @@ class TutorialPageTest extends PageTest {
     shell.write("master.properties", Section.TUTORIAL_VERTICAL.code("properties"));
     expect(Section.TUTORIAL_VERTICAL, Section.TUTORIAL_VERTICAL.commands());
     expect(Section.TUTORIAL_SURVIVOR, Section.TUTORIAL_SURVIVOR.commands());
+    String acceptors = "curl -s $(port n2)/status | grep -o 'role.:.acceptor' | echo $(wc -l) vote";
+    assertThat(shell.run(acceptors)).contains("1 vote");
+    assertThat(shell.run("curl -s $(port n2)/ $(port n2)/metrics"))
+        .contains("dashboard.js", "synod_leading 1.0");
     shell.run("start n3; start n4");
-    shell.runUntil("admin n2 status", "acceptors [n2, n3, n4]");
+    shell.runUntil(acceptors, "3 vote");
     shell.run(Section.TUTORIAL_END.commands());
   }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
@@ -23,8 +25,6 @@ import io.synod.junit.SynodHosts;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
 import io.synod.server.Main;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.RequestFailedException;

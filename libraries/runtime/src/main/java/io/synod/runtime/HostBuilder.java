@@ -152,7 +152,14 @@ public final class HostBuilder {
    * @throws TransportException when the address is in use or cannot be bound
    */
   public Host start() throws InvalidConfigurationException, StorageException, TransportException {
-    return HostProcess.start(inputs("start()"));
+    HostInputs inputs = inputs("start()");
+    Optional<AdminLibrary.Port> admin = InstalledAdmin.portOf(inputs.assembly().config());
+    Host host = HostProcess.start(
+        admin.map(port -> inputs.observedBy(port.observerOfHost())).orElse(inputs));
+    if (admin.isPresent()) {
+      admin.get().serve(host);
+    }
+    return host;
   }
 
   /**

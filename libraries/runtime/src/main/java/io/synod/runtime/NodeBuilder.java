@@ -24,6 +24,7 @@ import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.StoppedNode;
 import io.synod.runtime.wiring.HostAssembly;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.Overrides;
@@ -188,7 +189,8 @@ public final class NodeBuilder {
 
   /**
    * Starts the node. Blocks until the node has replayed its journal and listens for connections. It
-   * may not know a leader at that time: commands then wait, or are rejected as unavailable.
+   * may not know a leader at that time: commands then wait, or are rejected as unavailable. With
+   * {@code synod-admin} and {@code synod.admin.listen}, it has an admin port until it is closed.
    *
    * @throws InvalidConfigurationException with every error found
    * @throws StorageException when the store cannot be opened or read
@@ -207,7 +209,14 @@ public final class NodeBuilder {
     if (skip.isPresent()) {
       throw new InvalidConfigurationException(List.of(skip.get()));
     }
-    return NodeStarter.start(assembly, machine, executor, observers);
+    Optional<AdminLibrary.Port> admin = InstalledAdmin.portOf(config);
+    List<NodeObserver> all = new ArrayList<>(observers);
+    admin.ifPresent(port -> all.addAll(port.observersOfNode()));
+    Node node = NodeStarter.start(assembly, machine, executor, all);
+    if (admin.isPresent()) {
+      admin.get().serve(node);
+    }
+    return node;
   }
 
   /**
@@ -239,6 +248,17 @@ public final class NodeBuilder {
       throws InvalidConfigurationException, StorageException {
     Objects.requireNonNull(machine, "call stateMachine(…) before restore()");
     return NodeStarter.restore(assembly(), machine, backup);
+  }
+
+  /**
+   * Reads the whole store of this node, which must not run, to recover from the loss of a majority.
+   * Blocks. Uses up the state machine, which must be of the kind that has written the store.
+   *
+   * @throws StorageException if the store is missing, in use or damaged, or is that of an auxiliary
+   */
+  public StoppedNode readStopped() throws InvalidConfigurationException, StorageException {
+    Objects.requireNonNull(machine, "call stateMachine(…) before readStopped()");
+    return NodeStarter.readStopped(assembly(), machine);
   }
 
   /** @deprecated Use {@link #startRegisters}. */

@@ -33,7 +33,7 @@ public final class Synod {
    * @param more keys of the program that embeds the node, such as the ports of a server
    */
   public static Catalog catalog(List<Setting<?>> more) throws InvalidConfigurationException {
-    return Catalog.discover(Synod.class.getClassLoader(), more);
+    return Catalog.discover(Synod.class.getClassLoader(), InstalledAdmin.besides(more));
   }
 
   /**

@@ -1,11 +1,13 @@
 package io.synod.server.backup;
 
+import io.synod.admin.AdminRoute;
 import io.synod.api.format.Feature;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.ClusterGroups;
 import io.synod.runtime.host.backup.ClusterRestore;
+import io.synod.runtime.host.backup.SavedGroups;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.RemoteGroups;
@@ -13,6 +15,7 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.shards.HostLabels;
 import io.synod.server.shards.ShardKeeper;
 import io.synod.server.shards.Shards;
 import java.io.IOException;
@@ -67,6 +70,10 @@ final class HostsRestore {
     try (Progress progress = Progress.onTerminal(json)) {
       Consumer<String> steps = progress.steps(command.getOut(), json);
       ClusterGroups cluster = new RemoteGroups(admin.client(), progress);
+      if (!runKeyValueServers()) {
+        restoreApplication(SavedGroups.read(backup, steps), cluster, steps, command, json);
+        return;
+      }
       Shards wanted = shardsOf(cluster);
       SavedShards saved = SavedShards.read(backup, steps);
       try (Resharding resharding = new Resharding(saved, wanted, scratch(backup), steps)) {
@@ -80,6 +87,30 @@ final class HostsRestore {
     }
   }
 
+  /** Hosts that have just started may not be listed yet. */
+  private boolean runKeyValueServers() throws IOException {
+    return whenFounded("no host has registered yet: start all of synod.members", () -> Optional.of(
+        admin.client().get(AdminRoute.HOSTS.path(), FOUNDING).path("hosts").findValues("labels"))
+        .filter(all -> !all.isEmpty()))
+        .stream().anyMatch(labels -> labels.has(HostLabels.SHARDS));
+  }
+
+  private void restoreApplication(SavedGroups saved, ClusterGroups cluster, Consumer<String> steps,
+      CommandLine command, boolean json) throws IOException {
+    List<ClusterRestore.Part> parts =
+        saved.groups().keySet().stream().map(saved::part).map(this::reshaped).toList();
+    ClusterRestore.Result result = new ClusterRestore(cluster, parts, steps).run();
+    List<String> warnings =
+        Stream.concat(saved.warnings().stream(), result.warnings().stream()).toList();
+    ConfigurationLoader.warn(warnings, command.getErr());
+    reportDone(parts.size(), result, 0, warnings, command, json);
+  }
+
+  private ClusterRestore.Part reshaped(ClusterRestore.Part part) {
+    return new ClusterRestore.Part(
+        part.group().with(Optional.ofNullable(variant), copies), part.source());
+  }
+
   private Path scratch(Path backup) {
     return Optional.ofNullable(scratch)
         .or(() -> Optional.ofNullable(backup.toAbsolutePath().normalize().getParent())
@@ -88,15 +119,24 @@ final class HostsRestore {
   }
 
   private static Shards shardsOf(ClusterGroups cluster) throws IOException {
+    return whenFounded("the hosts have not agreed on their shards yet: start all of"
+        + " synod.members with this release, and see 'synod status'. An upgraded cluster needs"
+        + " level " + Feature.CONSTANTS.level() + " for that: see 'synod upgrade status'",
+        () -> ShardKeeper.stored(cluster.index().constants()));
+  }
+
+  private interface Look<T> {
+    Optional<T> take() throws IOException;
+  }
+
+  private static <T> T whenFounded(String otherwise, Look<T> look) throws IOException {
     long since = System.nanoTime();
     while (true) {
-      Optional<Shards> shards = ShardKeeper.stored(cluster.index().constants());
-      if (shards.isPresent()) {
-        return shards.get();
+      Optional<T> found = look.take();
+      if (found.isPresent()) {
+        return found.get();
       } else if (System.nanoTime() - since > FOUNDING.toNanos()) {
-        throw new StorageException("the hosts have not agreed on their shards yet: start all of"
-            + " synod.members with this release, and see 'synod status'. An upgraded cluster needs"
-            + " level " + Feature.CONSTANTS.level() + " for that: see 'synod upgrade status'");
+        throw new StorageException(otherwise);
       }
       LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     }
@@ -116,10 +156,7 @@ final class HostsRestore {
             .orElse(true))
         .map(saved.backup()::part);
     IntStream made = IntStream.range(0, asSaved ? 0 : wanted.count());
-    return Stream.concat(unchanged, made.mapToObj(resharding::part))
-        .map(part -> new ClusterRestore.Part(
-            part.group().with(Optional.ofNullable(variant), copies), part.source()))
-        .toList();
+    return Stream.concat(unchanged, made.mapToObj(resharding::part)).map(this::reshaped).toList();
   }
 
   private static ClusterRestore.Result restore(ClusterGroups cluster,
@@ -144,9 +181,15 @@ final class HostsRestore {
       throw CommandFailedException.failed(groups + " groups have their data, but the backup lacks "
           + String.join(", ", saved.missing()) + ". Their keys get errors until you run 'synod"
           + " groups restore' with another backup, or begin empty with 'synod groups create'");
-    } else if (json) {
+    }
+    reportDone(groups, result, shards.count(), warnings, command, json);
+  }
+
+  private static void reportDone(int groups, ClusterRestore.Result result, int shards,
+      List<String> warnings, CommandLine command, boolean json) {
+    if (json) {
       new JsonLine().put("groups", groups).put("restored", result.restored())
-          .put("shards", shards.count()).put("warnings", warnings).print(command.getOut());
+          .put("shards", shards).put("warnings", warnings).print(command.getOut());
     } else {
       command.getOut().println("All " + groups + " groups have their data. New"
           + " fencing tokens are above the old ones, if the clocks of the hosts are right.");

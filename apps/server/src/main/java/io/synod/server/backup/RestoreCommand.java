@@ -12,7 +12,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.command.ConfigurationLoader;
-import io.synod.server.kv.KeyValueMachine;
+import io.synod.server.command.MachineOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -51,6 +51,9 @@ public final class RestoreCommand implements Callable<Integer> {
   private Map<String, String> overrides = new LinkedHashMap<>();
 
   @Mixin
+  private MachineOption machine;
+
+  @Mixin
   private HostsRestore hosts;
 
   @Parameters(paramLabel = "BACKUP",
@@ -62,7 +65,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (hosts.isWanted() ? config != null || !overrides.isEmpty() : config == null) {
+    if (hosts.isWanted() ? config != null || !overrides.isEmpty() || machine.isGiven()
+        : config == null) {
       throw CommandFailedException.usage("give either --config for the first node of a cluster, or"
           + " --server for running hosts, each only with its own options");
     }
@@ -78,7 +82,9 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (NoBackupException e) {
       throw CommandFailedException.usage("cannot restore " + backup + ": " + e.getMessage(), e);
     } catch (StorageException e) {
-      throw CommandFailedException.failed("cannot restore " + backup + ": " + e.getMessage(), e);
+      throw CommandFailedException.failed("cannot restore " + backup + ": " + e.getMessage()
+          + (config != null && e.getMessage().contains("state machine")
+              ? ". " + MachineOption.ADVICE : ""), e);
     } catch (IOException e) {
       throw CommandFailedException.usage(
           "cannot read the backup " + backup + ": " + IoErrors.reason(e), e);
@@ -97,7 +103,7 @@ public final class RestoreCommand implements Callable<Integer> {
           + " For the backup of all groups, " + intoHosts);
     }
     try (InputStream in = Files.newInputStream(backup)) {
-      report(node, BackupRestorer.restore(node, KeyValueMachine.of(node.settings()), in));
+      report(node, BackupRestorer.restore(node, machine.create(node.settings()), in));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.synod.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminRoute;
 import io.synod.api.model.NodeId;
-import io.synod.server.admin.AdminRoute;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.ExitCodes;

@@ -1,6 +1,8 @@
 package io.synod.server.command;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
@@ -14,10 +16,9 @@ import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
+import io.synod.runtime.host.backup.Restoration;
 import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import io.synod.server.resp.ShardSlots;
@@ -88,10 +89,17 @@ public final class RunningServer implements AutoCloseable {
     ServerHost host = (ServerHost) builder.start();
     ShardKeeper keeper = new ShardKeeper(host, config.settings());
     RespServer resp = new RespServer(host, keeper, config.settings());
-    AdminServer admin =
-        new AdminServer(host, metrics, config, () -> keeper.health().and(resp.health()));
+    AdminServer admin = new AdminServer(host, metrics, config,
+        () -> keeper.health().and(resp.health()), group -> completed(group, config.settings()));
     Core core = new Core(keeper.start(), host::close, Optional.of(host));
     return new RunningServer(config, core, resp, admin, metrics).listen();
+  }
+
+  /** What the backup does not say about a shard is as for a new one. */
+  private static Restoration completed(Restoration group, Settings settings) {
+    return group.shape().isPresent() || Shards.numberOf(group.name()).isEmpty() ? group
+        : group.with(Optional.of(settings.get(ServerSettings.KV_SHARD_VARIANT)),
+            settings.get(ServerSettings.KV_SHARD_COPIES)).with(group.variant(), group.copies());
   }
 
   /** A host with key-value machines. {@code config} is resolved from the other two. */

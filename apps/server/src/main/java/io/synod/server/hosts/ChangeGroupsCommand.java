@@ -2,9 +2,9 @@ package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.admin.AdminRoute;
+import io.synod.admin.HostChangeRequest;
 import io.synod.api.host.GroupSpec;
-import io.synod.server.admin.AdminRoute;
-import io.synod.server.admin.HostChangeRequest;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Table;
 import java.io.PrintWriter;

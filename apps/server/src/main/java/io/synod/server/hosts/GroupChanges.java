@@ -2,10 +2,10 @@ package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.admin.HostChangeRequest;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
-import io.synod.server.admin.HostChangeRequest;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminRoute;
 import io.synod.api.host.GroupId;
-import io.synod.server.admin.AdminRoute;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Table;

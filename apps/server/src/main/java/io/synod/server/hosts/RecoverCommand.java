@@ -1,5 +1,7 @@
 package io.synod.server.hosts;
 
+import io.synod.runtime.HostBuilder;
+import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.StoppedHosts;
@@ -10,6 +12,7 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Progress;
 import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.command.MachineOption;
 import io.synod.server.command.RunningServer;
 import io.synod.server.shards.HostLabels;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +52,9 @@ abstract class RecoverCommand implements Callable<Integer> {
   @Option(names = "--to", required = true, paramLabel = "DIR",
       description = "the directory of the backup, which must not exist")
   Path to;
+
+  @Mixin
+  private MachineOption machine;
 
   @Option(names = "--accept-data-loss", description = "writes the backup")
   private boolean accepted;
@@ -93,8 +100,10 @@ abstract class RecoverCommand implements Callable<Integer> {
       return "No host starts with a directory that has the file 'retired'. If you have used copies,"
           + " create it in the originals, too. "
           + "Start all hosts with empty directories, another synod.cluster than '"
-          + hosts.cluster() + "', synod.bootstrap = true and " + ServerSettings.KV_RESTORE.key()
-          + " = true. Then run 'synod restore --server HOST:PORT " + to + "'.";
+          + hosts.cluster() + "', synod.bootstrap = true"
+          + (hosts.labels(HostLabels.SHARDS).isEmpty()
+              ? "" : " and " + ServerSettings.KV_RESTORE.key() + " = true")
+          + ". Then run 'synod restore --server HOST:PORT " + to + "'.";
     }
   }
 
@@ -144,19 +153,33 @@ abstract class RecoverCommand implements Callable<Integer> {
       throw CommandFailedException.usage("cannot create " + to + ": choose another --to");
     }
     NodeConfig keys = ConfigurationLoader.required(config, overrides);
-    if (!ServerSettings.isHost(keys.settings())) {
+    if (!machine.isGiven() && !ServerSettings.isHost(keys.settings())) {
       throw CommandFailedException.usage(config + " has no " + ServerSettings.KV_SHARDS.key()
-          + ": give the file of a host. For a single node, use 'synod members force'");
+          + ": give the file of a host. For a single node, use 'synod members force'. "
+          + MachineOption.ADVICE);
     }
-    try (StoppedHosts hosts =
-        RunningServer.hostOf(keys, config, overrides).readStopped(directories())) {
-      requireShards(hosts, keys.get(ServerSettings.KV_SHARDS).toString());
+    try (StoppedHosts hosts = hostOf(keys).readStopped(directories())) {
+      if (!machine.isGiven()) {
+        requireShards(hosts, keys.get(ServerSettings.KV_SHARDS).toString());
+      } else if (!hosts.labels(HostLabels.SHARDS).isEmpty()) {
+        throw CommandFailedException.usage("these are key-value servers: leave out --machine");
+      }
       return recover(hosts, HostConnection.of(spec));
     } catch (InvalidConfigurationException | IllegalArgumentException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     } catch (IOException e) {
       throw CommandFailedException.failed(Blocking.reason(e), e);
     }
+  }
+
+  private HostBuilder hostOf(NodeConfig keys) {
+    if (!machine.isGiven()) {
+      return RunningServer.hostOf(keys, config, overrides);
+    }
+    HostBuilder builder = Synod.host().configuration(config).settings(ServerSettings.all())
+        .machines(machine::createFor);
+    overrides.forEach(builder::set);
+    return builder;
   }
 
   /** With another number, each backup would name the wrong slots. */
@@ -166,7 +189,8 @@ abstract class RecoverCommand implements Callable<Integer> {
         .orElseGet(() -> hosts.labels(HostLabels.SHARDS));
     if (!known.contains(given) && !hosts.groups().isEmpty()) {
       throw CommandFailedException.usage(known.isEmpty()
-          ? "these hosts have the state machines of a program: use HostBuilder.readStopped there"
+          ? "these hosts have the state machines of a program: name them with --machine, or use"
+              + " HostBuilder.readStopped there"
           : "these hosts do not have " + given + " shards: add -D " + key + "="
               + String.join(" or ", known));
     }

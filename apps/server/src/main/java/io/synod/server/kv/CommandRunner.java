@@ -31,6 +31,7 @@ final class CommandRunner {
   private final KeyValueStore store;
   private final IdempotencyTable once;
   private Limits limits = Limits.DEFAULT;
+  private long recognized;
 
   CommandRunner(KeyValueStore store, IdempotencyTable once) {
     this.store = store;
@@ -117,13 +118,20 @@ final class CommandRunner {
     return run(query, false);
   }
 
+  /** The number of well-formed requests so far, less that of the others. */
+  long recognized() {
+    return recognized;
+  }
+
   private long bytes() {
     return store.bytes() + once.bytes();
   }
 
   private byte[] run(ByteBuffer command, boolean writing) {
     Replies out = new Replies();
-    if (!readers[0].read(command, command.position(), command.limit())) {
+    boolean wellFormed = readers[0].read(command, command.position(), command.limit());
+    recognized += wellFormed ? 1 : -1;
+    if (!wellFormed) {
       out.error(KvError.MALFORMED);
     } else if (readers[0].operation() == Operation.BATCH) {
       runBatch(writing, out);

@@ -29,6 +29,7 @@ public sealed class KeyValueMachine implements StateMachine, Partition permits K
   private IdempotencyTable once = new IdempotencyTable();
   private CommandRunner runner = new CommandRunner(store, once);
   private Optional<KeyRange> range = Optional.empty();
+  private boolean restored;
 
   /** The machine that these settings choose. */
   public static KeyValueMachine of(Settings settings) {
@@ -135,6 +136,16 @@ public sealed class KeyValueMachine implements StateMachine, Partition permits K
     KeyValueSnapshotReader reader = new KeyValueSnapshotReader(snapshot, newStore);
     reader.readAll();
     use(reader.store(), reader.once());
+    restored = true;
+  }
+
+  /**
+   * Whether what it has applied is the data of a key-value server; empty if nothing shows that. It
+   * answers any other command with an error, so the replay of a foreign log does not fail.
+   */
+  public Optional<Boolean> recognizesItsLog() {
+    return restored || runner.recognized() != 0
+        ? Optional.of(restored || runner.recognized() > 0) : Optional.empty();
   }
 
   final KeyValueStore store() {

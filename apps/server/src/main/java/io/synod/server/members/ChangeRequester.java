@@ -1,7 +1,7 @@
 package io.synod.server.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.synod.server.admin.ChangeRequest;
+import io.synod.admin.ChangeRequest;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.cli.CommandFailedException;
 import java.io.IOException;

@@ -1,10 +1,9 @@
 package io.synod.server.members;
 
-import io.synod.api.membership.Seat;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.node.SurvivorState;
-import io.synod.reconfig.ChangeSettings;
-import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.apply.ApplyFailedException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.backup.NewClusterFounder;
@@ -14,8 +13,9 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import io.synod.server.command.ConfigurationLoader;
-import io.synod.server.kv.KeyValueMachine;
+import io.synod.server.command.MachineOption;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -61,6 +62,9 @@ final class ForceNewClusterCommand implements Callable<Integer> {
       description = "the directory of the new store, which must be missing or empty")
   private Path data;
 
+  @Mixin
+  private MachineOption machine;
+
   @Option(names = "--accept-data-loss", description = "bootstraps the new cluster")
   private boolean accepted;
 
@@ -72,9 +76,10 @@ final class ForceNewClusterCommand implements Callable<Integer> {
           + " recover' if its placement service is lost, or 'synod groups recover' for one group");
     }
     ConfigurationLoader.warn(lost.warnings(), spec.commandLine().getErr());
-    try (NewClusterFounder newClusterFounder =
-        NewClusterFounder.open(lost, KeyValueMachine.of(lost.settings()))) {
-      Map<String, String> changed = changedKeys(lost, newClusterFounder.seat());
+    StateMachine state = machine.create(lost.settings());
+    try (NewClusterFounder newClusterFounder = read(lost, state)) {
+      machine.requireOwnLog(state, lost);
+      Map<String, String> changed = newClusterFounder.changedKeys(cluster, data);
       data = refuseUnlessStarts(lost, changed).data(); // as the node will read it, with ~ replaced
       if (!members.json()) {
         print(lost, newClusterFounder);
@@ -93,17 +98,13 @@ final class ForceNewClusterCommand implements Callable<Integer> {
     }
   }
 
-  /** The keys that the survivor's file needs for the new cluster. */
-  private Map<String, String> changedKeys(NodeConfig lost, Seat seat) {
-    Map<String, String> keys = new LinkedHashMap<>();
-    keys.put(RuntimeSettings.CLUSTER.key(), cluster);
-    keys.put(RuntimeSettings.DATA.key(), data.toString());
-    keys.put(RuntimeSettings.MEMBERS.key(), seat.toString());
-    keys.put(ChangeSettings.BOOTSTRAP.key(), "false");
-    if (!lost.get(MasterSettings.KEY).isEmpty()) {
-      keys.put(MasterSettings.KEY.key(), ""); // the default follows the name of the cluster
+  private NewClusterFounder read(NodeConfig lost, StateMachine state) throws StorageException {
+    try {
+      return NewClusterFounder.open(lost, state);
+    } catch (IllegalStateException | UncheckedIOException | ApplyFailedException e) {
+      throw CommandFailedException.failed("nothing was written, because the store in " + lost.data()
+          + " cannot be replayed: " + e.getMessage() + ". " + MachineOption.ADVICE, e);
     }
-    return keys;
   }
 
   /** A store with which the node cannot start would not help. */

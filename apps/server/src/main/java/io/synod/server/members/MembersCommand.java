@@ -2,9 +2,9 @@ package io.synod.server.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.synod.admin.ChangeRequest;
 import io.synod.api.membership.Change;
 import io.synod.api.model.Era;
-import io.synod.server.admin.ChangeRequest;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;

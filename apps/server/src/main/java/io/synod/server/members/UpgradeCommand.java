@@ -1,7 +1,7 @@
 package io.synod.server.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.synod.server.admin.AdminRoute;
+import io.synod.admin.AdminRoute;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;

@@ -1,12 +1,12 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import io.synod.admin.http.PortSecurity;
 import io.synod.api.format.Feature;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
 import io.synod.server.ServerSettings;
-import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import io.synod.server.kv.Reply;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.http.Json;
 import io.synod.server.Main;
 import io.synod.server.command.RunningServer;
-import io.synod.server.http.Json;
 import io.synod.server.keys.TestAuthority;
 import io.synod.testkit.cluster.NodeAddresses;
 import java.io.IOException;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.SslOptions;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
+import io.synod.admin.http.AdminSettings;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -16,8 +19,6 @@ import io.synod.security.Role;
 import io.synod.security.SecuritySettings;
 import io.synod.server.FakeNode;
 import io.synod.server.ServerSettings;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;
@@ -72,7 +73,7 @@ class SecurePortsTest {
     UsersFile.put(users, "alice", Account.of(Role.WRITE, "alice's password"));
     UsersFile.put(users, "bob", Account.of(Role.READ, "bob's password"));
     Settings settings = TlsPlugin.with(Settings.DEFAULTS, authority.node("n1"))
-        .with(ServerSettings.USERS, users.toString()).with(ServerSettings.ADMIN_TOKEN, TOKEN);
+        .with(ServerSettings.USERS, users.toString()).with(AdminSettings.TOKEN, TOKEN);
     resp = new RespServer(node, settings);
     respPort = resp.start(EVERYWHERE);
     admin = new AdminServer(node, new ServerMetrics(), settings);
@@ -207,7 +208,7 @@ class SecurePortsTest {
     Settings tls = TlsPlugin.with(Settings.DEFAULTS, authority.node("n2"));
     assertThat(statusOnLoopback(tls)).isEqualTo(200);
     assertThat(statusOnLoopback(tls.with(ServerSettings.USERS, users.toString()))).isEqualTo(401);
-    assertThat(statusOnLoopback(tls.with(ServerSettings.ADMIN_TOKEN, TOKEN))).isEqualTo(401);
+    assertThat(statusOnLoopback(tls.with(AdminSettings.TOKEN, TOKEN))).isEqualTo(401);
   }
 
   @Test

@@ -3,15 +3,15 @@ package io.synod.server.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ChangeRequest;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.membership.Change;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeMembership;
 import io.synod.server.FakeNode;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ChangeRequest;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.admin.client.AdminClient;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.synod.tools.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.ChangeRequest;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
@@ -10,7 +11,6 @@ import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.server.Main;
 import io.synod.server.ServerSettings;
-import io.synod.server.admin.ChangeRequest;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ClusterLayout;

@@ -1,13 +1,13 @@
 package io.synod.tools.play;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;

@@ -1,21 +1,21 @@
 package io.synod.tools.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.http.AdminRequest;
+import io.synod.admin.http.AdminResponse;
+import io.synod.admin.http.HttpPort;
+import io.synod.admin.http.HttpRoutes;
+import io.synod.admin.http.JsonBody;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.VariantLookup;
-import io.synod.server.admin.AdminServer;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
-import io.synod.server.http.AdminRequest;
-import io.synod.server.http.AdminResponse;
-import io.synod.server.http.HttpPort;
-import io.synod.server.http.HttpRoutes;
-import io.synod.server.http.JsonBody;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

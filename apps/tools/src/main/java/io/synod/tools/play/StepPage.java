@@ -1,10 +1,10 @@
 package io.synod.tools.play;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.synod.admin.http.AdminRequest;
+import io.synod.admin.http.AdminResponse;
+import io.synod.admin.http.HttpRoutes;
 import io.synod.node.variant.VariantText;
-import io.synod.server.http.AdminRequest;
-import io.synod.server.http.AdminResponse;
-import io.synod.server.http.HttpRoutes;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.simulator.MessageChange;

@@ -3,15 +3,15 @@ package io.synod.tools.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
+import io.synod.admin.http.AdminSettings;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.SecuritySettings;
 import io.synod.server.Main;
-import io.synod.server.ServerSettings;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
@@ -168,7 +168,7 @@ class DashboardTest {
       assertThat(Main.commandLine().execute(command.split(" "))).isZero();
     }
     open(Settings.DEFAULTS.with(SecuritySettings.KEYS, keys.resolve("n1").toString())
-        .with(ServerSettings.ADMIN_TOKEN, "secret"), "0.0.0.0", "https://any:secret@127.0.0.1");
+        .with(AdminSettings.TOKEN, "secret"), "0.0.0.0", "https://any:secret@127.0.0.1");
     shows("#health", "All 3 members work");
     assertThat(browser.errors()).isEmpty();
   }

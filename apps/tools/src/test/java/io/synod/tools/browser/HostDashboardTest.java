@@ -3,6 +3,8 @@ package io.synod.tools.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
@@ -17,8 +19,6 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import java.lang.reflect.Proxy;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.synod.tools.reference;
 
+import io.synod.admin.AdminRoute;
 import io.synod.security.Role;
-import io.synod.server.admin.AdminRoute;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -22,6 +22,7 @@ import io.synod.runtime.host.backup.ClusterRestore;
 import io.synod.runtime.host.backup.HostedGroups;
 import io.synod.runtime.host.backup.SavedGroups;
 import io.synod.runtime.node.HostedNode;
+import io.synod.runtime.node.PortOwner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -38,9 +39,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Passes the calls of the embedding program to the loop of a host. */
-final class HostHandle implements ServerHost {
+final class HostHandle implements ServerHost, PortOwner {
   private final HostProcess host;
   private final CompletionStage<Void> stopped;
+  private volatile Runnable closePort = () -> {};
 
   HostHandle(HostProcess host) {
     this.host = host;
@@ -255,7 +257,13 @@ final class HostHandle implements ServerHost {
   }
 
   @Override
+  public void closeFirst(Runnable port) {
+    closePort = port;
+  }
+
+  @Override
   public void close() {
+    closePort.run();
     host.loop().stop();
     host.done().join();
   }

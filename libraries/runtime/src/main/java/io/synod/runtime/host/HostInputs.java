@@ -7,6 +7,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.wiring.HostAssembly;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,13 @@ import java.util.function.Function;
 public record HostInputs(HostAssembly assembly, Function<GroupId, StateMachine> machines,
     List<Function<GroupId, NodeObserver>> observers, Optional<Executor> executor,
     SortedMap<String, String> labels, BiConsumer<GroupId, Node> onReplica) {
+  /** The same with one more observer for all replicas. */
+  public HostInputs observedBy(NodeObserver observer) {
+    List<Function<GroupId, NodeObserver>> all = new ArrayList<>(observers);
+    all.add(group -> observer);
+    return new HostInputs(assembly, machines, all, executor, labels, onReplica);
+  }
+
   /** Opens the directories of hosts that have run with such inputs. */
   public StoppedHosts readStopped(List<Path> directories) throws StorageException {
     return new StoppedHosts(this, directories);

@@ -52,7 +52,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Passes the calls of the embedding program to the loop of a node. */
-final class NodeHandle implements Node {
+final class NodeHandle implements Node, PortOwner {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final String TOO_MANY = "too many requests wait for this node";
 
@@ -71,6 +71,7 @@ final class NodeHandle implements Node {
   private final StoredSnapshots snapshots;
   private final Timers timers;
   private final Supplier<String> variant;
+  private volatile Runnable closePort = () -> {};
 
   /** What a backup is made of. {@code variant} is asked on the loop. */
   record Backups(StoredSnapshots snapshots, Supplier<String> variant) {}
@@ -346,7 +347,13 @@ final class NodeHandle implements Node {
   }
 
   @Override
+  public void closeFirst(Runnable port) {
+    closePort = port;
+  }
+
+  @Override
   public void close() {
+    closePort.run();
     if (!loop.isCurrent()) {
       leadership.await(shutdown.done());
     }
@@ -355,6 +362,7 @@ final class NodeHandle implements Node {
 
   @Override
   public void kill() {
+    closePort.run();
     shutdown.kill();
   }
 

@@ -8,6 +8,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.backup.NewClusterFounder;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
@@ -56,6 +57,12 @@ public final class NodeStarter {
       NodeAssembly assembly, StateMachine machine, InputStream backup)
       throws InvalidConfigurationException, StorageException {
     return BackupRestorer.restore(assembly, machine, backup);
+  }
+
+  /** Reads the store of a node that does not run. */
+  public static StoppedNode readStopped(NodeAssembly assembly, StateMachine machine)
+      throws StorageException {
+    return new StoppedNode(NewClusterFounder.open(assembly, machine));
   }
 
   private static <N> N start(

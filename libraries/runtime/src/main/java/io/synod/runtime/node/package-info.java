@@ -22,7 +22,7 @@
  * {@code serving}, {@code files}, {@code codec}, {@code security} and {@code callbacks}. Never
  * {@code Synod} or its builder.
  */
-@Internal(except = {BackupHeader.class, BackupRestorer.class})
+@Internal(except = {BackupHeader.class, BackupRestorer.class, StoppedNode.class})
 package io.synod.runtime.node;
 
 import io.synod.api.Internal;

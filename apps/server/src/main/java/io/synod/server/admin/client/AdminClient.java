@@ -1,10 +1,10 @@
 package io.synod.server.admin.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.ChangeRequest;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
 import io.synod.server.ServerSettings;
-import io.synod.server.admin.ChangeRequest;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.IoErrors;
 import java.io.ByteArrayOutputStream;

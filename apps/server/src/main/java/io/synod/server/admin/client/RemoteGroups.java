@@ -1,13 +1,13 @@
 package io.synod.server.admin.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminRoute;
 import io.synod.api.host.GroupId;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.ClusterGroups;
 import io.synod.runtime.host.backup.Cut;
 import io.synod.runtime.host.backup.Restoration;
-import io.synod.server.admin.AdminRoute;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
 import java.io.ByteArrayOutputStream;

@@ -1,12 +1,12 @@
 package io.synod.tools.torture.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.ChangeRequest;
 import io.synod.api.membership.Change;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Slot;
-import io.synod.server.admin.ChangeRequest;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.report.Timeline;

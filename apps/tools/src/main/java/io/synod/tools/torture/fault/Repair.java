@@ -1,9 +1,9 @@
 package io.synod.tools.torture.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.ChangeRequest;
 import io.synod.api.membership.Change;
 import io.synod.api.model.NodeId;
-import io.synod.server.admin.ChangeRequest;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;

@@ -1,12 +1,12 @@
 package io.synod.tools.torture.machine;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.node.Node;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.ServerSettings;
-import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.testkit.simulator.TestedMachine;

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 /** What the name of a key tells. The rules also hold for keys of plugins and of programs. */
 public final class KeyNames {
+  private static final String ADMIN = "synod.admin.";
   private static final String SECRET_WORD =
       "[.-](password|passphrase|token|secret|credentials|(secret|private|access|api)-key)";
   private static final Pattern SECRET = Pattern.compile(SECRET_WORD + "$");
@@ -60,6 +61,9 @@ public final class KeyNames {
           + " texts, and put a text with { or : in quotes";
     } else if (key.startsWith("//") || key.startsWith(";")) {
       return "unknown key; a comment begins with #";
+    } else if (key.startsWith(ADMIN) && known.stream().noneMatch(one -> one.startsWith(ADMIN))) {
+      return shown(key) + ": unknown key; for an admin port, add the dependency"
+          + " io.synod:synod-admin";
     }
     String lower = key.toLowerCase(Locale.ROOT).replace('_', '.');
     String hint = known.contains("synod." + lower)

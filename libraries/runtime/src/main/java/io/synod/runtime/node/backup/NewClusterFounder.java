@@ -18,8 +18,10 @@ import io.synod.codec.KryoCodec;
 import io.synod.files.OsDisk;
 import io.synod.node.SurvivorState;
 import io.synod.quorum.MajorityPlugin;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.MasterKeyCheck;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
 import io.synod.runtime.node.snapshot.SnapshotThread;
@@ -31,6 +33,8 @@ import io.synod.serving.snapshot.StatePlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -72,6 +76,13 @@ public final class NewClusterFounder implements AutoCloseable {
    */
   public static NewClusterFounder open(NodeConfig config, StateMachine machine)
       throws StorageException {
+    return open(NodeAssembly.of(config), machine);
+  }
+
+  /** The same with the plugins and bindings of an application. */
+  public static NewClusterFounder open(NodeAssembly assembly, StateMachine machine)
+      throws StorageException {
+    NodeConfig config = assembly.config();
     Plugins.StoragePlugin storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
     if (!storage.durable()) {
       throw new StorageException(
@@ -85,7 +96,7 @@ public final class NewClusterFounder implements AutoCloseable {
     ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, NewClusterFounder::verified);
     AssembledNode assembled = null;
     try {
-      assembled = NodeAssembly.of(NewStore.at(config, copy.directory())).compose(environment);
+      assembled = assembly.with(NewStore.at(config, copy.directory())).compose(environment);
       if (assembled.storage().fresh()) {
         throw new StorageException("there is no store in " + config.data());
       }
@@ -164,6 +175,19 @@ public final class NewClusterFounder implements AutoCloseable {
     }
     NewDirectory.fill(new OsDisk(), directory, unfinished -> write(cluster, unfinished));
     return seat();
+  }
+
+  /** The keys that the survivor's file needs for the new cluster. */
+  public Map<String, String> changedKeys(String cluster, Path data) {
+    Map<String, String> keys = new LinkedHashMap<>();
+    keys.put(RuntimeSettings.CLUSTER.key(), cluster);
+    keys.put(RuntimeSettings.DATA.key(), data.toString());
+    keys.put(RuntimeSettings.MEMBERS.key(), seat().toString());
+    keys.put(ChangeSettings.BOOTSTRAP.key(), "false");
+    if (!config.get(MasterSettings.KEY).isEmpty()) {
+      keys.put(MasterSettings.KEY.key(), ""); // the default follows the name of the cluster
+    }
+    return keys;
   }
 
   /** Why no new cluster can start with these settings; empty if one can. May ask the master. */

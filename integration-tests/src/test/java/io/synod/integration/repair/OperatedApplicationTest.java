@@ -1,0 +1,208 @@
+package io.synod.integration.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.api.host.Host;
+import io.synod.api.node.ClusterAccess;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.transport.TransportException;
+import io.synod.runtime.NodeBuilder;
+import io.synod.runtime.Synod;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.node.StoppedNode;
+import io.synod.server.Main;
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.StateClient;
+import io.synod.typed.TypedStateMachine;
+import io.synod.typed.Types;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The operator's commands on an application with a typed state, which has {@code synod-admin}. */
+@Tag("slow")
+public class OperatedApplicationTest {
+  private static final Types<Till> TYPES = Types.of(1, Till.class).add(2, Pay.class);
+  private static final String MACHINE = Tills.class.getName();
+
+  @TempDir
+  private Path directory;
+  private final List<Integer> ports = FreePorts.find(6);
+  private final List<AutoCloseable> running = new ArrayList<>();
+
+  record Till(Map<String, Long> sums) {}
+
+  record Pay(long amount) implements Command<Till, Long> {
+    @Override
+    public Long apply(Till till, Context context) {
+      return till.sums.merge("all", amount, Long::sum);
+    }
+  }
+
+  /** For {@code --machine}. */
+  public static final class Tills implements Supplier<StateMachine> {
+    @Override
+    public StateMachine get() {
+      return new TypedStateMachine<>(TYPES, new Till(Map.of()));
+    }
+  }
+
+  private String admin(int node) {
+    return "127.0.0.1:" + ports.get(3 + node);
+  }
+
+  private Path file(String cluster, int node, int members) throws IOException {
+    return Files.write(directory.resolve(cluster + node + ".properties"), List.of(
+        "synod.cluster = " + cluster, "synod.node = n" + node,
+        "synod.data = " + directory.resolve(cluster + node), "synod.admin.listen = " + admin(node),
+        "synod.members = " + IntStream.range(0, members)
+            .mapToObj(i -> "n" + i + "@127.0.0.1:" + ports.get(i))
+            .collect(Collectors.joining(","))));
+  }
+
+  private static NodeBuilder builder(Path file) {
+    return Synod.node().configuration(file).stateMachine(new Tills().get());
+  }
+
+  private <T extends AutoCloseable> T kept(T started) {
+    running.add(0, started);
+    return started;
+  }
+
+  private long pay(ClusterAccess cluster, long amount) {
+    return kept(StateClient.of(TYPES, cluster)).submit(new Pay(amount));
+  }
+
+  private long pay(Host host, long amount) {
+    return kept(StateClient.of(TYPES, host)).group("till").submit(new Pay(amount));
+  }
+
+  private Host host(String cluster) throws Exception {
+    return kept(Synod.host().configuration(file(cluster, 0, 1))
+        .machines(group -> new Tills().get()).start());
+  }
+
+  @AfterEach
+  void stopAll() throws Exception {
+    while (!running.isEmpty()) {
+      running.remove(0).close();
+    }
+  }
+
+  private static String synod(int code, Object... words) {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    assertThat(Main.commandLineFor(words[0].toString()).setOut(out).setErr(out)
+        .execute(Stream.of(words).map(Object::toString).toArray(String[]::new)))
+        .as("%s: %s", List.of(words), text).isEqualTo(code);
+    return text.toString();
+  }
+
+  private String page(String path) throws Exception {
+    return HttpClient.newHttpClient().send(
+        HttpRequest.newBuilder(URI.create("http://" + admin(0) + path)).build(),
+        HttpResponse.BodyHandlers.ofString()).body();
+  }
+
+  @Test
+  void aNodeIsWatchedSavedAndRestored() throws Exception {
+    pay(kept(builder(file("old", 0, 1)).start()), 43);
+    Path backup = directory.resolve("monday.gz");
+
+    assertThat(synod(0, "status", "--server", admin(0))).contains("n0");
+    assertThat(page("/metrics")).contains("synod_leading 1.0", "jvm_memory_used_bytes");
+    assertThat(page("/")).contains("dashboard.js");
+    synod(0, "backup", "--server", admin(0), backup);
+    stopAll();
+
+    Path next = file("new", 0, 1);
+    assertThat(synod(1, "restore", "--config", next, backup)).contains("--machine");
+    synod(0, "restore", "--config", next, "--machine", MACHINE, backup);
+    assertThat(pay(kept(builder(next).start()), 1)).isEqualTo(44);
+  }
+
+  @ParameterizedTest(name = "with a snapshot: {0}")
+  @ValueSource(booleans = {false, true})
+  void aLostMajorityIsRecoveredOnlyWithTheOwnStateMachine(boolean snapshot) throws Exception {
+    kept(builder(file("old", 1, 3)).start());
+    kept(builder(file("old", 2, 3)).start());
+    Path survivor = file("old", 0, 3);
+    pay(kept(builder(survivor).start()), 43);
+    if (snapshot) {
+      synod(0, "snapshot", "--server", admin(0));
+    }
+    stopAll();
+    Path data = directory.resolve("new0");
+
+    assertThat(synod(1, "members", "force", "--config", survivor, "--cluster", "new", "--data",
+        data, "--accept-data-loss")).contains("nothing was written", "--machine");
+    assertThat(data).doesNotExist();
+    synod(0, "members", "force", "--config", survivor, "--cluster", "new", "--data", data,
+        "--accept-data-loss", "--machine", MACHINE);
+    assertThat(pay(kept(builder(file("new", 0, 1)).start()), 1)).isEqualTo(44);
+    stopAll();
+
+    NodeBuilder inJava = builder(survivor);
+    try (StoppedNode stopped = builder(survivor).readStopped()) {
+      stopped.forceNewCluster("third", directory.resolve("third")).forEach(inJava::set);
+    }
+    assertThat(pay(kept(inJava.start()), 2)).isEqualTo(45);
+  }
+
+  @Test
+  void hostsAreRecovered() throws Exception {
+    Host old = host("old");
+    await().atMost(Duration.ofMinutes(1)).until(() -> page("/ready").contains("true"));
+    synod(0, "groups", "create", "till", "--server", admin(0));
+    pay(old, 43);
+    assertThat(page("/metrics")).contains("synod_host_copies");
+    stopAll();
+    Path rescue = directory.resolve("rescue");
+
+    synod(0, "hosts", "recover", "--config", file("old", 0, 1), "--to", rescue, "--machine",
+        MACHINE, "--accept-data-loss", directory.resolve("old0"));
+    Host next = host("new");
+    synod(0, "restore", "--server", admin(0), rescue);
+
+    assertThat(pay(next, 1)).isEqualTo(44);
+  }
+
+  @Test
+  void aPortThatCannotBeOpenedSafelyLeavesNoNode() throws Exception {
+    Path file = file("old", 0, 1);
+    String key = "synod.admin.listen";
+
+    assertThatThrownBy(() -> builder(file).set(key, "0.0.0.0:" + ports.get(3)).start())
+        .isInstanceOf(InvalidConfigurationException.class).hasMessageContaining("no certificates");
+    assertThatThrownBy(() -> builder(file).set(key, "127.0.0.1:" + ports.get(0)).start())
+        .isInstanceOf(TransportException.class).hasMessageContaining(key);
+
+    assertThat(pay(kept(builder(file).set(key, "").start()), 1)).isOne();
+    assertThatThrownBy(() -> page("/live")).isInstanceOf(ConnectException.class);
+  }
+}
