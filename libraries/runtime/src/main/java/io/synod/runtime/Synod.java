@@ -34,7 +34,7 @@ public final class Synod {
    * @param more keys of the program that embeds the node, such as the ports of a server
    */
   public static Catalog catalog(List<Setting<?>> more) throws InvalidConfigurationException {
-    return Catalog.discover(ShippedPlugins.loaderFor(Synod.class), more);
+    return Catalog.discover(ShippedPlugins.loaderFor(Synod.class), InstalledAdmin.besides(more));
   }
 
   /**
