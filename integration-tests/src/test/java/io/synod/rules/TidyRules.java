@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** Rules for single files that Checkstyle does not have. */
 final class TidyRules {
+  /** These divide what a JVM has only once among its nodes: the heap, directories and ports. */
+  private static final Set<String> OF_THE_PROCESS = Set.of("HeapClaim.java", "TestContexts.java");
   private static final int LINES_MAX = 600;
 
   private static final Pattern SLEEP =
@@ -92,7 +94,8 @@ final class TidyRules {
     if (file.isAlgorithm()) {
       refuse(code, LOCK, "one loop runs the algorithms: no locks in them");
     }
-    if (file.isMainJava() && !Set.of("apps/server", "apps/tools").contains(file.module())) {
+    if (file.isMainJava() && !Set.of("apps/server", "apps/tools").contains(file.module())
+        && !OF_THE_PROCESS.contains(file.name())) {
       refuse(code, MUTABLE_CONSTANT, "static state: two nodes must fit into one JVM");
     }
     suppressionsHaveReasons();
