@@ -7,6 +7,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.examples.embedding.Counter;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.runtime.Synod;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,8 @@ class SharedHeapTest {
       process.destroyForcibly();
     }
 
-    assertThat(Files.readString(out)).contains("all applied").doesNotContain("System.gc()");
+    assertThat(process.waitFor()).as("%s", Files.readString(out)).isZero();
+    assertThat(Files.readString(out)).doesNotContain("System.gc()");
   }
 
   /** Keeps two thirds of the heap, and offers the node more commands than fit into the rest. */
@@ -53,7 +55,7 @@ class SharedHeapTest {
               .count();
         }
       }
-      System.out.println("all applied beside " + own.size() + " arrays");
+      Reference.reachabilityFence(own);
     }
   }
 }

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
-import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,16 +137,16 @@ class PublishedArtifactsTest {
         : "io.synod.client.SynodClient.builder(a[1]).node(a[2]).build()";
     Path main = Files.writeString(own.resolve("Main.java"), "package app; public class Main {"
         + " public static void main(String[] a) throws Exception { " + start + ".close();"
-        + " System.out.println(Main.class.getModule() + \" has run\"); }}");
+        + " System.getLogger(a[1]).log(System.Logger.Level.INFO, Main.class.getModule()); }}");
     Path descriptor = Files.writeString(
         own.resolve("module-info.java"), "module app { requires " + module + "; }");
     String classes = own.resolve("classes").toString();
 
-    assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err,
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null,
         "-p", jars, "-d", classes, main.toString(), descriptor.toString())).isZero();
     assertThat(
         java("-p", jars + ":" + classes, "-m", "app/app.Main", file.toString(), "c", address))
-        .contains("module app has run");
+        .contains(": module app").doesNotContain("Exception", "Error");
   }
 
   @Test

@@ -24,7 +24,6 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.HostedReplica;
-import io.synod.node.NodeCore;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -78,7 +77,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private Shutdown shutdown;
-  private NodeCore core;
   private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
@@ -196,7 +194,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), parts.commons(budget.ofNode()));
     shutdown = new Shutdown(toString(), threads, node.resources());
-    core = node.core();
     Runnable replayed = budget.replay(parts.journalBytes(plan));
     try {
       NodeStarter.boot(config, node, replay -> {});
