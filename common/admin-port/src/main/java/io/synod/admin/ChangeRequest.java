@@ -32,7 +32,7 @@ public record ChangeRequest(Optional<Era> expected, Change change) {
       + "\"seats\":[\"n4@host:7374\"],\"expectedEra\":0}";
 
   /** Reads a body; throws an IllegalArgumentException that names the wrong field. */
-  static ChangeRequest parse(byte[] body) {
+  public static ChangeRequest parse(byte[] body) {
     ObjectNode fields = object(body);
     String kind = text(fields, "kind");
     Set<String> known = new LinkedHashSet<>(List.of("kind", "expectedEra"));

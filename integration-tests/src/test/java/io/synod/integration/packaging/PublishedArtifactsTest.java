@@ -123,7 +123,8 @@ class PublishedArtifactsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"synod, io.synod", "synod, io.synod.runtime", "synod-client, io.synod.client"})
+  @CsvSource({"synod, io.synod", "synod, io.synod.runtime",
+      "synod-client, io.synod.client; requires org.slf4j"})
   void aNamedModuleNeedsNoFlags(String artifact, String module, @TempDir Path own)
       throws Exception {
     boolean isNode = artifact.equals("synod");

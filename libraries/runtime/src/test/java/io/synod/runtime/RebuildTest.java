@@ -17,7 +17,6 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.transport.PeerAddress;
-import io.synod.typed.Context;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

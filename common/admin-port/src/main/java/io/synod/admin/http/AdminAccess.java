@@ -6,7 +6,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
-import io.synod.server.ServerSettings;
+import io.synod.security.SecuritySettings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -59,7 +59,7 @@ public final class AdminAccess {
     if (role.isEmpty()) {
       return Optional.of(AdminResponse.error(HttpResponseStatus.UNAUTHORIZED, "this port needs the"
           + " certificate of a user (--keys), the name and password of a user in "
-          + ServerSettings.USERS.key() + ", or the token in " + AdminSettings.TOKEN.key()
+          + SecuritySettings.USERS.key() + ", or the token in " + AdminSettings.TOKEN.key()
           + " (header Authorization: Bearer …)"));
     }
     return role.get().includes(needed) ? Optional.empty()

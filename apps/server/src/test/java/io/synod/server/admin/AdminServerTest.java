@@ -1,9 +1,11 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.node.Health;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;

@@ -1,4 +1,4 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ChangeRequest;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeNode;

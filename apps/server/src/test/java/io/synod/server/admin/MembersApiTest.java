@@ -1,10 +1,13 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ChangeRequest;
+import io.synod.admin.ServerMetrics;
 import io.synod.admin.http.AdminSettings;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;

@@ -1,9 +1,11 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.host.GroupStatus.Health;
 import io.synod.api.host.HostChange;
 import io.synod.api.plugin.Settings;

@@ -1,6 +1,8 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.admin.http.Json;
 import io.synod.api.node.Health;
 import io.synod.api.transport.PeerAddress;

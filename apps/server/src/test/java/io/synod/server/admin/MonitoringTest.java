@@ -1,7 +1,9 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Settings;

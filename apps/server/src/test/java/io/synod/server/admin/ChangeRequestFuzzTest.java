@@ -1,5 +1,6 @@
-package io.synod.admin;
+package io.synod.server.admin;
 
+import io.synod.admin.ChangeRequest;
 import io.synod.testkit.fuzz.Fuzz;
 import java.util.ArrayList;
 import java.util.List;
