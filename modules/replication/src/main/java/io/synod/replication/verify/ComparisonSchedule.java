@@ -43,6 +43,7 @@ final class ComparisonSchedule {
   /** Whether the operator has chosen the period, whatever it costs. */
   private final boolean isFixed;
   private Reason reason = Reason.NONE;
+  private InstanceId startedAfter = InstanceId.NONE;
   /** These three concern the last comparison, whichever node has asked for it. */
   private InstanceId compared = InstanceId.NONE;
   private List<NodeId> replicas = List.of();
@@ -51,7 +52,7 @@ final class ComparisonSchedule {
   private Map<NodeId, String> lastMissing = new TreeMap<>();
 
   /** Why to compare, apart from commands; the most urgent one is last. */
-  private enum Reason { NONE, NEW_STATE_OF_PEER, RESULTS_DIFFER, MAY_BE_REPAIRED }
+  private enum Reason { NONE, NEW_STATE, RESULTS_DIFFER, MAY_BE_REPAIRED }
 
   ComparisonSchedule(NodeContext context, Applier applier, StateVerifier verifier, OwnHashes own,
       Snapshots snapshots, Supplier<Collection<NodeId>> members) {
@@ -66,6 +67,8 @@ final class ComparisonSchedule {
   }
 
   void start() {
+    startedAfter = applier.lastCommand();
+    reason = startedAfter.equals(InstanceId.NONE) ? Reason.NONE : Reason.NEW_STATE;
     lastNanos = now();
     paidUntil = lastNanos - SAVED_NANOS;
     if (isFixed && everyNanos > 0) {
@@ -90,7 +93,7 @@ final class ComparisonSchedule {
 
   /** A peer has replayed its log or restored a snapshot. */
   void peerHasNewState() {
-    raise(Reason.NEW_STATE_OF_PEER);
+    raise(Reason.NEW_STATE);
   }
 
   void resultsDiffer(InstanceId upTo) {
@@ -124,14 +127,18 @@ final class ComparisonSchedule {
 
   /** Called every second. */
   void check() {
-    if (isUrgent() || now() - lastNanos >= everyNanos && isWorthIt(0)) {
+    if (isUrgent() || now() - lastNanos >= everyNanos && (reason != Reason.NONE || hasChanged())
+        && isWorthIt(0)) {
       compare();
     }
   }
 
-  /** The group is about to quiesce, so this may be the last chance for long. */
+  /**
+   * The group is about to quiesce, so this may be the last chance for long. A restart alone is no
+   * reason, because that of a host concerns all its groups.
+   */
   void beforeRest() {
-    if (isUrgent() || isWorthIt(BORROWED_NANOS)) {
+    if (isUrgent() || hasChanged() && isWorthIt(BORROWED_NANOS)) {
       compare();
     }
   }
@@ -142,15 +149,18 @@ final class ComparisonSchedule {
 
   /** On a full disk, the view would keep deleted files. */
   private boolean isWorthIt(long credit) {
-    return !isFixed && verifier.leads() && hasChanged() && now() - paidUntil + credit >= price()
-        && !snapshots.isDiskFull();
+    return !isFixed && verifier.leads() && (members.get().size() > 1 || hasLostMember())
+        && now() - paidUntil + credit >= price() && !snapshots.isDiskFull();
   }
 
   private boolean hasChanged() {
-    boolean hasCommands = !applier.lastCommand().equals(InstanceId.NONE)
-        && !applier.lastCommand().before(compared);
-    return members.get().size() > 1 && (hasCommands || reason != Reason.NONE)
-        || !members.get().containsAll(replicas);
+    InstanceId command = applier.lastCommand();
+    return startedAfter.before(command) && !command.before(compared) || hasLostMember();
+  }
+
+  /** It may have been the one that differed. */
+  private boolean hasLostMember() {
+    return !members.get().containsAll(replicas);
   }
 
   /** The time that pays for one comparison. The groups of a host share one processor. */
