@@ -60,8 +60,9 @@ public final class Watch implements AutoCloseable {
       end(new QueryFailedException(false, unavailable.detail()));
     } else if (least.equals(InstanceId.NONE)) {
       onFailure(unavailable.detail());
-    } else { // nothing has happened for a request time-out
-      askAfter(Math.max(FIRST_PAUSE_NANOS, intervalNanos), InstanceId.NONE);
+    } else {
+      // Nothing has happened for a request time-out. Only a quorum can tell that the log is idle.
+      askAfter(FIRST_PAUSE_NANOS, ReadMode.LINEARIZABLE, InstanceId.NONE);
     }
   }
 
@@ -74,7 +75,7 @@ public final class Watch implements AutoCloseable {
       pauseNanos = FIRST_PAUSE_NANOS;
       compare(answer);
       // A read keeps its place in the queue for locks only while it is repeated.
-      askAfter(Codec.isHeldBack(answer.result()) ? 0 : intervalNanos, index.next());
+      askAfter(Codec.isHeldBack(answer.result()) ? 0 : intervalNanos, ReadMode.STALE, index.next());
     }
   }
 
@@ -87,7 +88,9 @@ public final class Watch implements AutoCloseable {
       time.warnings()
           .accept("the watch of " + name + " gets no answer, and goes on asking: " + reason);
     }
-    askAfter(Math.max(pause, intervalNanos), InstanceId.NONE);
+    // A node that is cut off would answer a stale read, and so end the problem.
+    askAfter(Math.max(pause, intervalNanos),
+        last == null ? ReadMode.STALE : ReadMode.LINEARIZABLE, InstanceId.NONE);
   }
 
   private void end(Throwable reason) {
@@ -98,8 +101,8 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  private void askAfter(long nanos, InstanceId least) {
-    time.timers().after(nanos, () -> ask(ReadMode.STALE, least));
+  private void askAfter(long nanos, ReadMode mode, InstanceId least) {
+    time.timers().after(nanos, () -> ask(mode, least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */
@@ -122,7 +125,10 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** Why the last read has failed, so that the last answer may be old; else empty. */
+  /**
+   * Why the last read has failed, so that the last answer may be old; else empty. A node that is
+   * cut off from its cluster shows here after about two request time-outs, plus the interval.
+   */
   public Optional<String> problem() {
     return problem;
   }

@@ -44,7 +44,6 @@ class WatchTest {
     try (watch) {
       answer(ReadMode.STALE, 100);
       answer(ReadMode.STALE, 2);
-      answer(ReadMode.STALE, 2);
       answer(ReadMode.LINEARIZABLE, 3);
       answer(ReadMode.STALE, 4);
 
@@ -98,6 +97,22 @@ class WatchTest {
 
     answer(ReadMode.STALE, 1);
     answer(ReadMode.STALE, 1); // the log is idle
+    assertThat(watch.problem()).isEmpty();
+  }
+
+  @Test
+  void atANodeWithoutAQuorumItHasAProblemUntilOneAnswers() throws InterruptedException {
+    Watch watch = withoutWaiting(new ArrayList<>());
+    answer(ReadMode.STALE, 1);
+    for (int i = 0; i < 4; i++) {
+      if (reads.element().mode() == ReadMode.STALE) {
+        answer(ReadMode.STALE, 1);
+      } else {
+        reads.remove().answer().complete(new ReadOutcome.Unavailable("no quorum"));
+      }
+      assertThat(watch.problem().isPresent()).isEqualTo(i > 0);
+    }
+    answer(ReadMode.LINEARIZABLE, 1);
     assertThat(watch.problem()).isEmpty();
   }
 }
