@@ -2,6 +2,8 @@ package io.synod.api.node;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Receives changes of a node; see {@link Node#addListener}. The node calls it on the executor for
@@ -35,4 +37,13 @@ public interface NodeListener {
    * if this is already so.
    */
   default void caughtUp() {}
+
+  /**
+   * Gives this listener a way to show in the node's status and log that its work has failed. Called
+   * before the other methods, each time that it is added. A decorator must forward it.
+   *
+   * @param warning sets the warning of this listener, or ends it if empty. Any thread may call it,
+   *     and it does not block. The warning also ends when the listener is removed
+   */
+  default void warnThrough(Consumer<Optional<String>> warning) {}
 }

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +96,23 @@ class NodeListenerTest {
     }
     nodes.get("n1").membership().transferLeadership(NodeId.of(id)).toCompletableFuture().get();
     awaitCall(id + " leads");
+  }
+
+  @Test
+  void theStatusHasTheWarningOfAListenerUntilItIsRemoved() throws Exception {
+    Node node = start("n1");
+    NodeListener failing = new NodeListener() {
+      @Override
+      public void warnThrough(Consumer<Optional<String>> warning) {
+        warning.accept(Optional.of("no database"));
+        calls.add("warned");
+      }
+    };
+    node.addListener(failing);
+    awaitCall("warned");
+    assertThat(node.status().toCompletableFuture().get().warning()).contains("no database");
+    node.removeListener(failing);
+    assertThat(node.status().toCompletableFuture().get().warning()).isEmpty();
   }
 
   @Test

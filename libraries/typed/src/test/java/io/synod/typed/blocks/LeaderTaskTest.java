@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,5 +57,40 @@ class LeaderTaskTest {
     release.release();
     assertThat(events.take()).isEqualTo("ends 1");
     assertThat(events.take()).as("2 does not lead any more").isEqualTo("begins 3");
+  }
+
+  private void fail(long token) {
+    Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> events.add(e.getMessage()));
+    Thread.currentThread().interrupt();
+    throw new IllegalStateException("fails under " + token);
+  }
+
+  @Test
+  void aTaskThatThrowsWarnsUntilTheLeadershipEnds() throws InterruptedException {
+    AtomicReference<Optional<String>> warning = new AtomicReference<>();
+    LeaderTask task = new LeaderTask("scheduler", this::fail);
+    task.warnThrough(warning::set);
+    task.leadershipGained(5);
+    assertThat(events.take()).isEqualTo("fails under 5");
+    assertThat(warning.get().orElseThrow()).contains("scheduler", "fails under 5", "runs nowhere");
+    task.leadershipLost();
+    assertThat(warning.get()).isEmpty();
+  }
+
+  @Test
+  void aRestartHasTheSameTokenAndEndsTheWarning() throws InterruptedException {
+    AtomicReference<Optional<String>> warning = new AtomicReference<>();
+    Semaphore failures = new Semaphore(2);
+    LeaderTask task = new LeaderTask("scheduler", token -> {
+      if (failures.tryAcquire()) {
+        fail(token);
+      }
+      events.add("works under " + token);
+    }).restartingAfter(Duration.ofNanos(1));
+    task.warnThrough(warning::set);
+    task.leadershipGained(5);
+    assertThat(List.of(events.take(), events.take(), events.take()))
+        .containsExactly("fails under 5", "fails under 5", "works under 5");
+    assertThat(warning.get()).isEmpty();
   }
 }

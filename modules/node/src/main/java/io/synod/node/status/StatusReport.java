@@ -18,6 +18,8 @@ import io.synod.reconfig.change.PlanInput;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.verify.DivergenceChecks;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ public final class StatusReport {
   private final Diagnosis diagnosis;
   private final StoreChecks store;
   private final LongSupplier epoch;
+  private Optional<String> ofApplication = Optional.empty();
 
   /** {@code epoch} counts the starts of the node. */
   public StatusReport(ProtocolStack layers, Replica machine, DivergenceChecks comparisons,
@@ -52,6 +55,16 @@ public final class StatusReport {
     this.machine = machine;
     this.policy = policy;
     this.diagnosis = diagnosis;
+    diagnosis.concerns().warning(() -> ofApplication, "no listener warns any more", 0);
+  }
+
+  /** Sets or ends the warning of the listeners. */
+  public void applicationWarns(Optional<String> warning) {
+    if (!warning.equals(ofApplication)) {
+      ofApplication = warning;
+      // Wakes a replica in a host, and keeps it awake for the check that tells its host.
+      TimerKind.RETRANSMISSION.after(context.timers(), Schedule.WATCH_NODE.nanos(), () -> {});
+    }
   }
 
   private Optional<SnapshotInfo> snapshot() {

@@ -30,6 +30,8 @@ final class ListenerCalls {
 
   private final CallbackExecutor callbacks;
   private final NodeListener listener;
+  private final Runnable warned;
+  private volatile Optional<String> warning = Optional.empty();
   /** The number of states since the last call began; 0 if no call is running or planned. */
   private final AtomicInteger changes = new AtomicInteger();
   private volatile Offer newest;
@@ -38,13 +40,26 @@ final class ListenerCalls {
   /** Loop thread only. */
   private int removals;
 
-  ListenerCalls(CallbackExecutor callbacks, NodeListener listener) {
+  /** {@code warned} runs on any thread, when the listener has set or ended its warning. */
+  ListenerCalls(CallbackExecutor callbacks, NodeListener listener, Runnable warned) {
+    this.warned = warned;
     this.callbacks = callbacks;
     this.listener = listener;
   }
 
   boolean isFor(NodeListener other) {
     return listener == other;
+  }
+
+  Optional<String> warning() {
+    return warning;
+  }
+
+  private void warn(Optional<String> text) {
+    if (!text.equals(warning)) {
+      warning = text;
+      warned.run();
+    }
   }
 
   /** Called on the loop. */
@@ -89,6 +104,10 @@ final class ListenerCalls {
     boolean sameLead = before != null && before.led.equals(now.led);
     if (told != null && told.state.led.isPresent() && !sameLead) {
       calls.add(listener::leadershipLost);
+    }
+    if (before == null) {
+      warn(Optional.empty());
+      calls.add(() -> listener.warnThrough(this::warn));
     }
     if (before == null || !before.era.equals(now.era)) {
       calls.add(() -> listener.configurationChanged(now.era, now.configuration));

@@ -12,6 +12,8 @@ import io.synod.callbacks.CallbackExecutor;
 import io.synod.node.NodeCore;
 import io.synod.runtime.node.listener.ListenerCalls.State;
 import io.synod.security.ClientCertificate;
+import io.synod.security.PlainText;
+import io.synod.serving.LoopQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,7 @@ public final class NodeNotifier {
   private final ConfigurationSource configurations;
   private final NodeCore core;
   private final CallbackExecutor callbacks;
+  private final LoopQueue loop;
   private final List<ListenerCalls> listeners = new ArrayList<>();
   /** Their last calls may still run; those of a listener that is added again must follow them. */
   private final List<ListenerCalls> removed = new ArrayList<>();
@@ -35,7 +38,8 @@ public final class NodeNotifier {
 
   public NodeNotifier(
       TotalOrderBroadcast broadcast, ConfigurationSource configurations,
-      NodeCore core, CallbackExecutor callbacks) {
+      NodeCore core, CallbackExecutor callbacks, LoopQueue loop) {
+    this.loop = loop;
     this.broadcast = broadcast;
     this.configurations = configurations;
     this.core = core;
@@ -61,7 +65,7 @@ public final class NodeNotifier {
       state = current(); // nobody has followed it
     }
     ListenerCalls added = removed.stream().filter(calls -> calls.isFor(listener)).findFirst()
-        .orElseGet(() -> new ListenerCalls(callbacks, listener));
+        .orElseGet(() -> new ListenerCalls(callbacks, listener, () -> loop.post(this::warn)));
     removed.remove(added);
     listeners.add(added);
     added.offer(state);
@@ -79,6 +83,12 @@ public final class NodeNotifier {
     listeners.removeAll(found);
     found.forEach(ListenerCalls::remove);
     removed.addAll(found);
+    warn();
+  }
+
+  private void warn() {
+    core.report().applicationWarns(listeners.stream().flatMap(calls -> calls.warning().stream())
+        .map(PlainText::line).reduce((one, other) -> one + ". Also: " + other));
   }
 
   /** Whether that node was a member after the last turn. Any thread. */

@@ -31,6 +31,7 @@ import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,18 @@ class GroupSleepTest {
   private static final Variant USUAL = HostSimulations.variants(List.of("multi-paxos")).get(0);
 
   private final List<ElectionMessage> heartbeats = new ArrayList<>();
+
+  @Test
+  void aWarningOfTheApplicationReachesTheOverview() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+    for (Optional<String> text : List.of(Optional.of("no database"), Optional.<String>empty())) {
+      RunningReplica leader = hosts.replica(0);
+      leader.post(unused -> leader.core().orElseThrow().report().applicationWarns(text));
+      hosts.run(8);
+      assertThat(hosts.overview(hosts.host(0)).toString().contains("no database"))
+          .isEqualTo(text.isPresent());
+    }
+  }
 
   @Test
   void theElectionOfSynodNeedsNoHeartbeatsForThat() {
