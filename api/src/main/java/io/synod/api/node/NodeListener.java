@@ -26,6 +26,9 @@ public interface NodeListener {
   /**
    * This node no longer leads, it has stopped, or this listener was removed. Called once for each
    * call of {@link #leadershipGained}, before the next one.
+   *
+   * <p>A leader that reaches no quorum calls this within {@code synod.replication.quorum-timeout}
+   * (5 s), in a host plus {@code synod.host.timeout}, unless its process or its loop stands still.
    */
   default void leadershipLost() {}
 

@@ -40,6 +40,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
 import io.synod.node.leader.CommonElection;
 import io.synod.node.leader.Succession;
+import io.synod.node.leader.Tenure;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.Peers;
@@ -76,6 +77,7 @@ public final class NodeCore implements MessageHandler {
   private final PluginHost plugins;
   private final LinkWatch links;
   private final Succession succession;
+  private final Tenure tenure;
   private final NodeState state;
   private final SnapshotSupply supply;
   private final Rebuild rebuild;
@@ -106,6 +108,7 @@ public final class NodeCore implements MessageHandler {
     links = LinkWatch.of(context);
     succession = new Succession(layers, plugins, peers,
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
+    tenure = new Tenure(layers, peers.detector(), replica::leaderToken);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     supply = new SnapshotSupply(layers, replication, state.snapshots());
     rebuild = new Rebuild(layers, questions, peers.detector(), store);
@@ -335,6 +338,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     members.automatic().endOfTurn();
     peers.disks().endOfTurn();
+    tenure.endOfTurn();
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
     if (layers.consensus().inFlight() == 0) {
@@ -385,6 +389,11 @@ public final class NodeCore implements MessageHandler {
   /** Shows and changes the members. */
   public MemberChanges members() {
     return members;
+  }
+
+  /** The leadership as the application sees it. */
+  public Tenure tenure() {
+    return tenure;
   }
 
   /** Passes leadership on. */

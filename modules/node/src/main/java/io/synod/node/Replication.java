@@ -196,11 +196,6 @@ public final class Replication {
     return replica.applying();
   }
 
-  /** The fencing token of this node, if it leads and has applied what earlier leaders decided. */
-  public Optional<Long> leaderToken() {
-    return broadcast.leadingSince().map(replica::leaderToken);
-  }
-
   Replica replica() {
     return replica;
   }

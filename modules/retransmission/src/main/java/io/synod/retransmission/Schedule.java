@@ -69,6 +69,11 @@ public enum Schedule {
   RENEW_MARKS(SELDOM),
   /** Every {@code synod.verify.every}, if set: the leader's {@code ComparisonSchedule} runs. */
   VERIFY_STATES(0),
+  /**
+   * At a leader whose application listens for leadership: {@code Tenure} asks a quorum, unless a
+   * host vouches for one. Follows {@code synod.replication.quorum-timeout}, also in sleep.
+   */
+  CONFIRM_LEADER(0, TimerKind.DEADLINE),
 
   // In some situations.
 

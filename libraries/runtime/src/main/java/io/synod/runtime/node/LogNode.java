@@ -139,8 +139,7 @@ final class LogNode implements NodeKind<Node> {
     output().connect(passives, core.peers()::sendsTo, measurements);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
-    notifier = new NodeNotifier(
-        layers.broadcast(), layers.configurations(), core, threads.callbacks(), threads.loop());
+    notifier = new NodeNotifier(layers.configurations(), core, threads.callbacks(), threads.loop());
     clients = new ClientGateway(config.node(), config.cluster(), threads.loop(), core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,

@@ -198,12 +198,13 @@ public final class HostedReplica implements MessageHandler {
 
   /**
    * Hosts have failed or returned. Without a request, only few of these events are a reason to
-   * wake: a group with a master rests on, so that a short restart costs it no era.
+   * wake: a group with a master rests on, so that a short restart costs it no era, unless the
+   * application runs something at its leader.
    */
   public void onLiveness() {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = election.leader();
-    boolean elects = eras.decidedByLog();
+    boolean elects = eras.decidedByLog() || core.tenure().isWatched();
     Predicate<PeerReplica> needed = peer ->
         log.leading() ? !activity.hasEnoughPeers() : leader.equals(Optional.of(peer.id()));
     if (activity.hasGivenUp() || keeper.successor().isPresent()

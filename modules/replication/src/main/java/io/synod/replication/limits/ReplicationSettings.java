@@ -99,6 +99,11 @@ public final class ReplicationSettings {
       "synod.replication.request-timeout", Duration.ofSeconds(10), Duration.ofMillis(10),
       Duration.ofHours(1), "time after which a node no longer waits for the answer to a command"
           + " or read");
+  /** How long the listeners of a leader rely on the last answer of a quorum. */
+  public static final Setting<Duration> QUORUM_TIMEOUT = Setting.duration(
+      "synod.replication.quorum-timeout", Duration.ofSeconds(5), Duration.ofSeconds(1),
+      Duration.ofHours(1), "time without an answer of a quorum after which a leader tells its"
+          + " listeners that it no longer leads");
 
   /** Allows a former member to start with an empty store. */
   public static final Setting<Boolean> NEW_INCARNATION = Setting.flag(
@@ -142,6 +147,7 @@ public final class ReplicationSettings {
     return List.of(
         SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
-        NEW_INCARNATION, VERIFY_EVERY, VERIFY_RESULTS, KEEP_BYTES, LevelSettings.FINALIZE);
+        QUORUM_TIMEOUT, NEW_INCARNATION, VERIFY_EVERY, VERIFY_RESULTS, KEEP_BYTES,
+        LevelSettings.FINALIZE);
   }
 }

@@ -79,6 +79,16 @@ final class ListenerCalls {
     removals++;
   }
 
+  /** Whether the listener would notice the end of a leadership. */
+  boolean followsLeadership() {
+    try {
+      return listener.getClass().getMethod("leadershipLost").getDeclaringClass()
+          != NodeListener.class;
+    } catch (NoSuchMethodException | LinkageError e) { // the class is closed to reflection
+      return true;
+    }
+  }
+
   /** Whether no call is running or planned. */
   boolean isIdle() {
     return changes.get() == 0;

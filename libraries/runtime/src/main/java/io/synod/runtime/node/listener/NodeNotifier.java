@@ -1,6 +1,5 @@
 package io.synod.runtime.node.listener;
 
-import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -20,7 +19,6 @@ import java.util.Optional;
 
 /** Compares the state of the node after each turn, and tells the listeners. Loop thread only. */
 public final class NodeNotifier {
-  private final TotalOrderBroadcast broadcast;
   private final ConfigurationSource configurations;
   private final NodeCore core;
   private final CallbackExecutor callbacks;
@@ -36,11 +34,9 @@ public final class NodeNotifier {
   /** The read that shows when this node has caught up. */
   private enum Index { UNWANTED, ASKED, FAILED, REACHED }
 
-  public NodeNotifier(
-      TotalOrderBroadcast broadcast, ConfigurationSource configurations,
+  public NodeNotifier(ConfigurationSource configurations,
       NodeCore core, CallbackExecutor callbacks, LoopQueue loop) {
     this.loop = loop;
-    this.broadcast = broadcast;
     this.configurations = configurations;
     this.core = core;
     this.callbacks = callbacks;
@@ -58,6 +54,13 @@ public final class NodeNotifier {
       awaitIndex();
     }
     register(listener);
+    watchTenure();
+  }
+
+  /** The state machine's own listener works through the log, so a late end does it no harm. */
+  private void watchTenure() {
+    core.tenure().watch(listeners.stream().anyMatch(
+        calls -> calls.followsLeadership() && replaceable.filter(calls::isFor).isEmpty()));
   }
 
   private void register(NodeListener listener) {
@@ -81,6 +84,7 @@ public final class NodeNotifier {
   public void remove(NodeListener listener) {
     List<ListenerCalls> found = listeners.stream().filter(calls -> calls.isFor(listener)).toList();
     listeners.removeAll(found);
+    watchTenure();
     found.forEach(ListenerCalls::remove);
     removed.addAll(found);
     warn();
@@ -108,10 +112,8 @@ public final class NodeNotifier {
     if (index == Index.FAILED) { // not in its callback, because a node may refuse reads at once
       awaitIndex();
     }
-    Optional<Long> led = core.replication().leaderToken();
-    if (led.isEmpty() && broadcast.leading()) {
-      broadcast.proposeLogTime(); // proposes an entry, whose instance gives the token
-    }
+    core.tenure().requestToken();
+    Optional<Long> led = core.tenure().token();
     Era era = configurations.active();
     if (!led.equals(state.led()) || !era.equals(state.era()) || isCaughtUp() != state.caughtUp()) {
       tell(current());
@@ -127,7 +129,7 @@ public final class NodeNotifier {
 
   private State current() {
     Era era = configurations.active();
-    return new State(core.replication().leaderToken(), era, configurations.configuration(era),
+    return new State(core.tenure().token(), era, configurations.configuration(era),
         isCaughtUp());
   }
 
