@@ -35,6 +35,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public SubmitResult broadcastFenced(byte[] message) {
+    return inner.broadcastFenced(message);
+  }
+
+  @Override
   public void onEvent(Consumer<BroadcastEvent> receiver) {
     inner.onEvent(receiver);
   }

@@ -43,6 +43,15 @@ public interface TotalOrderBroadcast {
   SubmitResult broadcast(byte[] message);
 
   /**
+   * As {@link #broadcast}, but the message is never delivered after the first instance of a later
+   * leader. That holds if it is proposed only when all earlier instances are decided. So override
+   * this if several instances can be in progress.
+   */
+  default SubmitResult broadcastFenced(byte[] message) {
+    return broadcast(message);
+  }
+
+  /**
    * Proposes the configuration of the next era, alone in its instance. Refused unless this node
    * leads, its own era is the expected one and is active or may be replaced
    * ({@link io.synod.api.consensus.RoundBasedConsensus#mayReplacePendingEra}), and no other change

@@ -38,6 +38,17 @@ public interface Node extends ClusterAccess, AutoCloseable {
     return commands.stream().map(this::submit).toList();
   }
 
+  /**
+   * A view of this node whose commands take effect only under the leadership for which it has got
+   * that {@linkplain NodeListener#leadershipGained token}. In the log, such a command precedes the
+   * moment at which another node gains the leadership, or it has no effect. Once the leadership has
+   * ended, commands are rejected, as {@code CLOSED} unless another reason applies. The cluster
+   * needs level 4. Reads are those of this node, and the view reaches no other group.
+   */
+  default ClusterAccess asLeader(long fencingToken) {
+    throw missing("asLeader");
+  }
+
   /** Reads; {@code minIndex} is used for {@link ReadMode#STALE} only. */
   @Override
   CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query);

@@ -34,7 +34,7 @@ public sealed interface Outcome {
       TOO_LARGE,
       /** No leader or no quorum can be reached. */
       UNAVAILABLE,
-      /** The node or client is closed. */
+      /** The node or client is closed, or the leadership of {@code Node.asLeader} has ended. */
       CLOSED,
       /**
        * The state machine threw a {@link CommandRejectedException}; the detail of the outcome is

@@ -9,6 +9,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
+import io.synod.api.replication.Outcome;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +129,23 @@ class NodeListenerTest {
     nodes.get("n3").close();
     awaitCall("n3 led");
     assertThat(calls).noneMatch(call -> call.endsWith("late"));
+  }
+
+  @Test
+  @Tag("slow")
+  void aTokenAdmitsCommandsOnlyUnderItsOwnLeadership() throws Exception {
+    startAll();
+    transferTo("n2");
+    long first = highest.get();
+    transferTo("n3");
+    transferTo("n2");
+    assertThat(submit("n2", highest.get())).isInstanceOf(Outcome.Applied.class);
+    assertThat(List.of(submit("n2", first), submit("n3", highest.get())))
+        .extracting("reason").containsOnly(Outcome.Rejected.Reason.CLOSED);
+  }
+
+  private Outcome submit(String id, long token) throws Exception {
+    return nodes.get(id).asLeader(token).submit(new byte[8]).toCompletableFuture().get();
   }
 
   @Test

@@ -35,6 +35,8 @@ final class BatchProposer {
   private InstanceId firstProposed = InstanceId.NONE;
   /** How many instances this leader has filled with SKIP before that value. */
   private int skipped;
+  /** A fenced message waits until the queue has given out so many messages. */
+  private long fencedUntil;
 
   BatchProposer(
       NodeContext context, RoundBasedConsensus consensus, Learner learner, ProposalQueue queue) {
@@ -60,6 +62,20 @@ final class BatchProposer {
   SubmitResult add(byte[] message) {
     overlap.arrived();
     return queue.add(message);
+  }
+
+  SubmitResult addFenced(byte[] message) {
+    SubmitResult result = add(message);
+    fencedUntil = queue.taken() + queue.count();
+    return result;
+  }
+
+  /**
+   * Behind an undecided instance, a successor could miss a batch and use that instance itself. A
+   * third leader could then still find the batch, and choose it after the successor's.
+   */
+  private int allowedInFlight() {
+    return queue.taken() < fencedUntil ? 1 : window;
   }
 
   void roundTrip(long nanos) {
@@ -94,6 +110,7 @@ final class BatchProposer {
   void stop() {
     proposing = false;
     skipped = 0;
+    fencedUntil = 0;
     timeDue = false;
     queue.clear();
     overlap.stop();
@@ -117,7 +134,7 @@ final class BatchProposer {
       skipInstancesOfEarlierLeaders();
       return;
     }
-    while (wanted && may && consensus.inFlight() < window
+    while (wanted && may && consensus.inFlight() < allowedInFlight()
         && consensus.inFlightBytes() < windowBytes) {
       long room = room() - INSTANCE_OVERHEAD - Batch.HEADER;
       long now = room < queue.firstBytes() ? TimeSource.UNKNOWN : time.write(!proposing);

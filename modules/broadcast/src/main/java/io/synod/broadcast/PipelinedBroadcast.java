@@ -237,6 +237,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public SubmitResult broadcastFenced(byte[] message) {
+    return leading() ? proposer.addFenced(message) : SubmitResult.NOT_LEADER;
+  }
+
+  @Override
   public void lead(boolean leading) {
     boolean led = leading();
     prepareRetry.elected(leading);

@@ -131,6 +131,20 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void aFencedMessageFollowsOnlyDecidedInstances() {
+    PipelinedBroadcast broadcast =
+        leading(Settings.DEFAULTS.with(BroadcastSettings.BATCH_COUNT, 1));
+    broadcast.broadcast(message(1));
+    broadcast.broadcastFenced(message(2));
+    broadcast.broadcast(message(3));
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).hasSize(1);
+    consensus.decideNext();
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).hasSize(3);
+  }
+
+  @Test
   void aFullQueueAnswersOverloaded() {
     PipelinedBroadcast broadcast =
         leading(Settings.DEFAULTS.with(BroadcastSettings.QUEUE_COUNT, 1));

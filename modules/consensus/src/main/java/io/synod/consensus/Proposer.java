@@ -18,6 +18,11 @@ import java.util.List;
 final class Proposer extends AbstractConsensus {
   private final ConfigurationSource configurations;
   private final ConsensusMode usual;
+  /**
+   * A read has found votes where proposals were meant to go. They wait for those decisions, because
+   * a fenced message must not follow an undecided instance.
+   */
+  private boolean displaced;
 
   Proposer(
       NodeId self, Incarnation store, RoundBasedRegister register,
@@ -34,7 +39,8 @@ final class Proposer extends AbstractConsensus {
   @Override
   protected List<Value> onRead(List<Value> found) {
     List<Value> safe = new ArrayList<>(found);
-    if (isClassic(configuration())
+    displaced = !found.isEmpty() && !proposals().isEmpty();
+    if (!displaced && isClassic(configuration())
         && proposals().stream().noneMatch(value -> value.kind() == Value.Kind.RECONFIGURE)) {
       // also safe, because no acceptor has voted there: for them the 1c replaces the 2a
       safe.addAll(proposals());
@@ -45,6 +51,10 @@ final class Proposer extends AbstractConsensus {
 
   @Override
   protected void onProposals(boolean justRead) {
+    displaced &= isWriting();
+    if (displaced) {
+      return;
+    }
     if (justRead || !isClassic(configuration())) {
       while (!proposals().isEmpty()) {
         write(proposals().remove());

@@ -15,6 +15,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Vote;
 import io.synod.api.reconfig.ConfigurationSource;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +124,18 @@ class ProposerTest {
     register.commitRead();
     assertThat(register.take()).containsExactly("1c (1,n1,1) from 4 []");
     assertThat(listener.take()).containsExactly("ready (1,n1,1)");
+  }
+
+  @Test
+  void aProposalWaitsForTheVoteThatALaterReadFindsInItsPlace() {
+    Proposer proposer = ready(ConsensusMode.CLASSIC);
+    proposer.propose(value(1));
+    register.take();
+    register.commitRead(new Vote(InstanceId.FIRST, new Ballot(1, NodeId.of("n0"), 0), value(7)));
+    assertThat(register.take()).containsExactly("1c (1,n1,1) from 1 [v7]");
+    register.committed(FIRST.nextForSameLeader(), 1);
+    register.commitRead();
+    assertThat(register.take()).endsWith("1c (1,n1,2) from 2 [v1]");
   }
 
   @Test

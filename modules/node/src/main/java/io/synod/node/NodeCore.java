@@ -35,6 +35,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
@@ -57,6 +58,7 @@ import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.Schedule;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * One node without threads, clocks or I/O: a list of its parts, and of where each message and each
@@ -356,6 +358,12 @@ public final class NodeCore implements MessageHandler {
   /** Accepts commands and reads. */
   public ReplicatedStateMachine machine() {
     return replication.replica();
+  }
+
+  /** Submits a command that takes effect only under the leadership with that fencing token. */
+  public void submitAsLeader(long token, byte[] command, Consumer<Outcome> then) {
+    Optional<Long> own = Optional.of(token);
+    replication.replica().submitFenced(() -> tenure.token().equals(own), command, then);
   }
 
   /** From now on that host vouches for peers, and tells this node to sleep and wake. */

@@ -55,7 +55,6 @@ import io.synod.replication.read.QueryExecutor;
 import io.synod.replication.read.ReadService;
 import io.synod.replication.session.ClientSessions;
 import io.synod.replication.session.OwnSession;
-import io.synod.replication.session.PendingCommands;
 import io.synod.replication.session.PendingSessions;
 import io.synod.replication.session.SessionTable;
 import io.synod.replication.verify.DivergenceChecks;
@@ -229,15 +228,23 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void submit(byte[] command, Consumer<Outcome> then) {
+    if (accepts(command, then)) {
+      own.add(UserCode.admit(machine, command), then);
+    }
+  }
+
+  /** Submits a command that takes effect only under the leadership that {@code lasts} now. */
+  public void submitFenced(BooleanSupplier lasts, byte[] command, Consumer<Outcome> then) {
+    if (accepts(command, then)) {
+      own.addFenced(lasts, this::format, UserCode.admit(machine, command), then);
+    }
+  }
+
+  private boolean accepts(byte[] command, Consumer<Outcome> then) {
     Optional<Outcome> rejection = refusal.isEmpty() ? own.rejection(command.length)
         : Optional.of(new Outcome.Rejected(Reason.UNAVAILABLE, refusal.get()));
-    if (rejection.isPresent()) {
-      then.accept(rejection.get());
-    } else {
-      byte[] entry =
-          LogEntry.command(OwnSession.NO_SESSION, 0, 0, UserCode.admit(machine, command));
-      own.add(new PendingCommands.Pending(0, entry, deadline(), new Waiter(then)));
-    }
+    rejection.ifPresent(then);
+    return rejection.isEmpty();
   }
 
   public boolean freesSpace(byte[] command) {
@@ -570,24 +577,5 @@ public final class Replica implements ReplicatedStateMachine {
   public boolean isAnyWaiting() {
     return callers.isAnyWaiting() || readService.isAnyWaiting()
         || feed.filter(LogFeed::isAnyWaiting).isPresent();
-  }
-
-  private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {
-    @Override
-    public void answered(long sequence, Outcome outcome) {
-      then.accept(outcome);
-    }
-
-    @Override
-    public void expired(long sequence) {
-      then.accept(new Outcome.Indeterminate("the session expired before an answer came"));
-    }
-
-    @Override
-    public void timedOut(long sequence, boolean sent) {
-      then.accept(sent
-          ? new Outcome.Indeterminate("no quorum answered in time")
-          : new Outcome.Rejected(Reason.UNAVAILABLE, "no leader could be reached in time"));
-    }
   }
 }

@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -63,6 +64,7 @@ final class NodeHandle implements Node, PortOwner {
   private final EventLoop loop;
   private final NodeCore core;
   private final MachineAccess machine;
+  private final BiConsumer<byte[], Consumer<Outcome>> toAnyLeader;
   private final RequestContext requests;
   private final Shutdown shutdown;
   private final LeadershipTransfer leadership;
@@ -89,6 +91,7 @@ final class NodeHandle implements Node, PortOwner {
     this.loop = machine.requests().loop();
     this.core = core;
     this.machine = machine;
+    this.toAnyLeader = machine.machine()::submit;
     this.requests = machine.requests();
     this.shutdown = shutdown;
     this.leadership = new LeadershipTransfer(loop, core, timers);
@@ -98,26 +101,37 @@ final class NodeHandle implements Node, PortOwner {
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
-    CompletionStage<Outcome> stage = add(command);
+    return submit(command, toAnyLeader);
+  }
+
+  private CompletionStage<Outcome> submit(
+      byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
+    CompletionStage<Outcome> stage = add(command, way);
     loop.wake();
     return stage;
   }
 
   @Override
+  public ClusterAccess asLeader(long fencingToken) {
+    return new LeaderAccess(this, command ->
+        submit(command, (copy, then) -> core.submitAsLeader(fencingToken, copy, then)));
+  }
+
+  @Override
   public List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
     try {
-      return commands.stream().map(this::add).toList();
+      return commands.stream().map(command -> add(command, toAnyLeader)).toList();
     } finally {
       loop.wake();
     }
   }
 
-  private CompletionStage<Outcome> add(byte[] command) {
+  private CompletionStage<Outcome> add(byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
     Optional<Outcome> refusal = requests.refusalOfCommand(command.length);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    SubmitRequest request = new SubmitRequest(machine, command.clone());
+    SubmitRequest request = new SubmitRequest(machine, command.clone(), way);
     machine.measurements().submitted(request);
     if (!loop.offerQuietly(request, requests.queueBytes())) {
       machine.measurements().dropped(request);

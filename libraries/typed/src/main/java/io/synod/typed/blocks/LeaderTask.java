@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>Another node may begin before this one notices that it no longer leads. If that does harm, let
  * the systems that the task changes refuse fencing tokens that are lower than one they have seen.
+ * For commands to its own cluster, use {@link Node#asLeader}.
  */
 public final class LeaderTask implements NodeListener {
   private final String name;

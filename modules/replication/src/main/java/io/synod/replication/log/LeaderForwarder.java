@@ -78,8 +78,17 @@ public final class LeaderForwarder {
     return true;
   }
 
+  /** As {@link #offer}, but only this node may propose the entry. */
+  public boolean offerFenced(byte[] entry) {
+    return !isHeld(entry)
+        && counted(entry, broadcast.broadcastFenced(entry)) == SubmitResult.ACCEPTED;
+  }
+
   private SubmitResult propose(byte[] entry) {
-    SubmitResult result = broadcast.broadcast(entry);
+    return counted(entry, broadcast.broadcast(entry));
+  }
+
+  private SubmitResult counted(byte[] entry, SubmitResult result) {
     if (result == SubmitResult.ACCEPTED) {
       proposedBytes += entry.length;
     }

@@ -78,7 +78,11 @@ public final class LogEntry {
 
   /** Takes the place of a command that its client gives up: the limit is no byte at all. */
   public static byte[] withdrawal(long session, long sequence, long answered) {
-    return tooLarge(command(session, sequence, answered, new byte[0]), 0);
+    return withdrawal(command(session, sequence, answered, new byte[0]));
+  }
+
+  public static byte[] withdrawal(byte[] command) {
+    return tooLarge(command, 0);
   }
 
   /** For a valid entry. */

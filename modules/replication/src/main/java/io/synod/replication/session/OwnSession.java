@@ -7,7 +7,11 @@ import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.log.LogEntry;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * The session of the embedding program, with its unfinished commands. It is opened with the first
@@ -21,6 +25,7 @@ public final class OwnSession {
   private final SessionTable table;
   private final PendingSessions openings;
   private final PendingCommands commands;
+  private final LeaderForwarder forwarder;
   private final int maxCommand;
   private final long requestTimeoutNanos;
   private final int maxWaiting;
@@ -35,6 +40,7 @@ public final class OwnSession {
     this.context = context;
     this.table = table;
     this.openings = openings;
+    this.forwarder = forwarder;
     this.commands = new PendingCommands(() -> number, 1, forwarder::offer, retransmissions);
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
@@ -60,10 +66,24 @@ public final class OwnSession {
         && (commands.isEmpty() || commands.bytes() + bytes <= maxWaitingBytes);
   }
 
-  /** Takes a command that has no number yet. */
-  public void add(PendingCommands.Pending command) {
-    commands.add(command);
+  public void add(byte[] command, Consumer<Outcome> then) {
+    commands.add(unnumbered(command, then));
     openIfNeeded();
+  }
+
+  /** Takes a command with a {@link Fence}. */
+  public void addFenced(
+      BooleanSupplier lasts, IntSupplier level, byte[] command, Consumer<Outcome> then) {
+    Fence fence = new Fence(lasts, level, forwarder);
+    fence.rejection().ifPresentOrElse(then, () -> {
+      commands.add(unnumbered(command, outcome -> then.accept(Fence.explained(outcome))).by(fence));
+      openIfNeeded();
+    });
+  }
+
+  private PendingCommands.Pending unnumbered(byte[] command, Consumer<Outcome> then) {
+    return new PendingCommands.Pending(
+        0, LogEntry.command(NO_SESSION, 0, 0, command), deadline(), new Waiter(then));
   }
 
   private long deadline() {
@@ -131,5 +151,24 @@ public final class OwnSession {
 
   public int waiting() {
     return commands.size();
+  }
+
+  private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {
+    @Override
+    public void answered(long sequence, Outcome outcome) {
+      then.accept(outcome);
+    }
+
+    @Override
+    public void expired(long sequence) {
+      then.accept(new Outcome.Indeterminate("the session expired before an answer came"));
+    }
+
+    @Override
+    public void timedOut(long sequence, boolean sent) {
+      then.accept(sent
+          ? new Outcome.Indeterminate("no quorum answered in time")
+          : new Outcome.Rejected(Reason.UNAVAILABLE, "no leader could be reached in time"));
+    }
   }
 }

@@ -48,6 +48,8 @@ public final class PendingCommands {
     private final long deadlineNanos;
     private long sequence;
     private Waiter waiter;
+    /** Null for the usual one. */
+    private Route route;
 
     public Pending(long sequence, byte[] entry, long deadlineNanos, Waiter waiter) {
       this.sequence = sequence;
@@ -55,6 +57,19 @@ public final class PendingCommands {
       this.deadlineNanos = deadlineNanos;
       this.waiter = waiter;
     }
+
+    Pending by(Route other) {
+      route = other;
+      return this;
+    }
+  }
+
+  /** The way of a command that does not go to whichever node leads. */
+  interface Route {
+    /** Whether the command may get its number. From then on the log must decide about it. */
+    boolean isOpen();
+
+    boolean send(byte[] entry);
   }
 
   /** Creates a retransmission that runs {@code resend}. */
@@ -117,11 +132,15 @@ public final class PendingCommands {
     while (!unsent.isEmpty()) {
       Pending pending = unsent.peek();
       if (pending.sequence == 0) {
+        if (pending.route != null && !pending.route.isOpen()) {
+          break;
+        }
         pending.sequence = ++last;
         long first = sent.isEmpty() ? pending.sequence : sent.peek().sequence;
         LogEntry.number(pending.entry, session.getAsLong(), pending.sequence, first);
       }
-      if (!sender.test(pending.entry)) {
+      if (pending.route == null ? !sender.test(pending.entry)
+          : !pending.route.send(pending.entry)) {
         break;
       }
       sent.add(unsent.poll());
@@ -226,7 +245,8 @@ public final class PendingCommands {
         unknown.add(pending);
       } else if (pending.waiter != null) {
         // A copy, because the entry with the old number may still wait in a queue.
-        add(new Pending(0, pending.entry.clone(), pending.deadlineNanos, pending.waiter));
+        add(new Pending(0, pending.entry.clone(), pending.deadlineNanos, pending.waiter)
+            .by(pending.route));
       }
     }
     unknown.forEach(pending -> pending.waiter.expired(pending.sequence));

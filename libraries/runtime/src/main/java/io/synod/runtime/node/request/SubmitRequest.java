@@ -3,6 +3,7 @@ package io.synod.runtime.node.request;
 import io.synod.api.replication.Outcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -12,9 +13,13 @@ import java.util.function.Consumer;
 public final class SubmitRequest extends Request implements Consumer<Outcome> {
   private final MachineAccess access;
   private final byte[] command;
+  private final BiConsumer<byte[], Consumer<Outcome>> submit;
   public final CompletableFuture<Outcome> stage = new CompletableFuture<>();
 
-  public SubmitRequest(MachineAccess access, byte[] command) {
+  /** {@code submit} takes the command on the loop. */
+  public SubmitRequest(
+      MachineAccess access, byte[] command, BiConsumer<byte[], Consumer<Outcome>> submit) {
+    this.submit = submit;
     this.access = access;
     this.command = command;
   }
@@ -36,7 +41,7 @@ public final class SubmitRequest extends Request implements Consumer<Outcome> {
     } else if (outage.isPresent()) {
       accept(new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, outage.get()));
     } else {
-      access.machine().submit(command, this);
+      submit.accept(command, this);
     }
   }
 
