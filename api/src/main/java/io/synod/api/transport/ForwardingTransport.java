@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * Forwards all calls to another transport, also those that later releases add.
  * A decorator extends it and overrides some of them. Messages leave through {@link #send},
- * {@link #sendAhead} and {@link #prepare}: override them to see all, or let {@code prepare} return
- * nothing.
+ * {@link #sendAhead}, {@link #sendAside} and {@link #prepare}: override them to see all, or let
+ * {@code prepare} return nothing.
  */
 public abstract class ForwardingTransport implements Transport {
   /** Receives the calls. */
@@ -50,6 +50,11 @@ public abstract class ForwardingTransport implements Transport {
   @Override
   public void sendAhead(NodeId to, Message message) {
     inner.sendAhead(to, message);
+  }
+
+  @Override
+  public boolean sendAside(NodeId to, Message message) {
+    return inner.sendAside(to, message);
   }
 
   @Override

@@ -10,7 +10,8 @@ import java.util.Optional;
  * Sends messages between nodes. Best effort: when connections break, it may lose, duplicate and
  * reorder messages. It never blocks, and never throws because of a peer. The queue of each peer is
  * limited; when it is full, messages are dropped. The layers above send again what is lost. All
- * methods except {@code start}, {@code listening} and {@code close} are called on the loop only.
+ * methods except {@code start}, {@code sendAside}, {@code listening} and {@code close} are called
+ * on the loop only.
  *
  * <p>The contract suites for transports check the following rules; a failure quotes its rule. To
  * log means to call {@link io.synod.api.plugin.Plugins.Log}. An address in a text is written as by
@@ -134,6 +135,17 @@ public interface Transport extends AutoCloseable {
    */
   default void sendAhead(NodeId to, Message message) {
     send(to, message);
+  }
+
+  /**
+   * Sends a small message without the loop, which is busy: it needs no flush and no poll, and keeps
+   * no order with other messages. Called on one other thread, at any time after the start, and only
+   * in a cluster at level 5. Must not block.
+   *
+   * @return false if this transport cannot do so; peers then take a busy node for a failed one
+   */
+  default boolean sendAside(NodeId to, Message message) {
+    return false;
   }
 
   /**

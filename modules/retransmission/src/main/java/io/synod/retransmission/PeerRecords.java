@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +27,7 @@ public final class PeerRecords {
   private final long startedAt;
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
+  private LongSupplier covered = () -> 0;
   /** The time in which this node has run, as of {@link #countedAt}. */
   private long runningNanos;
   private long countedAt;
@@ -68,6 +70,16 @@ public final class PeerRecords {
 
   public boolean isVouchedFor(NodeId peer) {
     return vouched.test(peer);
+  }
+
+  /** Sets what says for how long something has sent heartbeats in place of this node's loop. */
+  public void coveredBy(LongSupplier standIn) {
+    covered = standIn;
+  }
+
+  /** The sum of this node's pauses in which its peers have still heard it. */
+  public long coveredNanos() {
+    return covered.getAsLong();
   }
 
   /** Any message of that peer has arrived. */

@@ -31,6 +31,7 @@ public final class Handshake {
    */
   public static final String NO_MEMBER = " is no member of the cluster";
 
+  private static final byte SIDE = 'S';
   private static final int MAX_TEXT_LENGTH = 1024;
   private static final Pattern RELEASE = Pattern.compile("[A-Za-z0-9 ,.+_-]{1,100}");
 
@@ -42,16 +43,17 @@ public final class Handshake {
    * @param maxFrame the largest frame that it accepts
    * @param release its name, for messages
    * @param clusterId unknown for a client, and for a release before log format 4
+   * @param side whether this is a further connection of a peer, which replaces no usual one
    */
   public record Hello(
       int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
-      String cluster, String id, String release, ClusterId clusterId) {
+      String cluster, String id, String release, ClusterId clusterId, boolean side) {
     /** The first frame of this release, without the id of a cluster. */
     public Hello(
         int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
         String cluster, String id) {
       this(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id,
-          Release.current().toString(), ClusterId.NONE);
+          Release.current().toString(), ClusterId.NONE, false);
     }
 
     /** With its length in front. */
@@ -61,13 +63,20 @@ public final class Handshake {
       put(frame, cluster);
       put(frame, id);
       put(frame, release);
-      return end(frame.putLong(clusterId.number()));
+      frame.putLong(clusterId.number());
+      return end(side ? frame.put(SIDE) : frame);
+    }
+
+    /** The same for a side connection. */
+    public Hello aside() {
+      return new Hello(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id, release,
+          clusterId, true);
     }
 
     /** The first frame of a node of this release. */
     public static Hello ofPeer(Plugins.LocalEndpoint caller, int maxFrame, ClusterId clusterId) {
       return new Hello(MIN_VERSION, MAX_VERSION, false, caller.incarnation().number(), maxFrame,
-          caller.cluster(), caller.self().name(), Release.current().toString(), clusterId);
+          caller.cluster(), caller.self().name(), Release.current().toString(), clusterId, false);
     }
 
     public static Hello read(ByteBuffer bytes) {
@@ -76,7 +85,8 @@ public final class Handshake {
         return new Hello(
             bytes.get(), bytes.get(), bytes.get() != 0, bytes.getLong(), readMaxFrame(bytes),
             text(bytes), text(bytes), readRelease(bytes),
-            readClusterId(bytes).orElse(ClusterId.NONE));
+            readClusterId(bytes).orElse(ClusterId.NONE),
+            bytes.hasRemaining() && bytes.get() == SIDE);
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }

@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.effect.MessageHandler;
+import io.synod.api.format.Feature;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -17,11 +18,13 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
+import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.finding.Concerns;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.retransmission.PeerRecords;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
@@ -31,6 +34,7 @@ import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
 import io.synod.runtime.node.io.ProcessOutput;
+import io.synod.runtime.node.io.StandIn;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
@@ -269,7 +273,21 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public Node handle(Shutdown shutdown) {
+    threads.loop().post(() -> startStandIn(shutdown));
     return handle(shutdown, () -> "", Optional.empty());
+  }
+
+  /** Only for a single node: a host vouches for its replicas. */
+  private void startStandIn(Shutdown shutdown) {
+    StandIn standIn = new StandIn(
+        threads.loop(), transport()::sendAside, config.get(OmegaPlugin.HEARTBEAT).toNanos());
+    output().onHeartbeat((to, heartbeat) -> {
+      if (Feature.SIDE_CONNECTIONS.isIn(core.replication().level())) {
+        standIn.sent(to, heartbeat);
+      }
+    });
+    PeerRecords.of(core.layers().context()).coveredBy(standIn::coveredNanos);
+    standIn.runUntil(shutdown.done(), "synod-" + config.node() + "-stand-in");
   }
 
   private DiskSpace disk() {

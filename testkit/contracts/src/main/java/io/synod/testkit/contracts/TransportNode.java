@@ -141,6 +141,16 @@ public final class TransportNode implements AutoCloseable {
     flush();
   }
 
+  /** Sends one message without the loop, on the calling thread. */
+  public void sendAside(NodeId to, Message message) {
+    transport.sendAside(to, message);
+  }
+
+  /** Keeps the loop busy with that task. */
+  public void busyWith(Runnable task) {
+    loop.run(task::run);
+  }
+
   /** Sends one message that should not wait behind earlier ones. */
   public void sendAhead(NodeId to, Message message) {
     loop.run(() -> transport.sendAhead(to, message));

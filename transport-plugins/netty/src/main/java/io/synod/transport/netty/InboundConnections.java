@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The checks of the handshake and the limits on connections, shared by all inbound connections of a
@@ -59,6 +60,7 @@ final class InboundConnections {
   private final ClientReceiver clients;
   private final RateLimitedLog log;
   private final Map<String, PeerCall> inUse = new ConcurrentHashMap<>();
+  private final Map<String, PeerCall> sidesInUse = new ConcurrentHashMap<>();
   private final AtomicLong calls = new AtomicLong();
   /** The peers whose last handshake had no common version, with the reason. */
   private final Map<String, String> incompatible = new ConcurrentHashMap<>();
@@ -118,11 +120,13 @@ final class InboundConnections {
   }
 
   private void closeOthers() {
-    inUse.forEach((id, call) -> {
-      if (!admission.admits(id)) {
-        call.channel().close();
-      }
-    });
+    Stream.concat(inUse.values().stream(), sidesInUse.values().stream())
+        .filter(call -> !admission.admits(call.hello().id()))
+        .forEach(call -> call.channel().close());
+  }
+
+  private Map<String, PeerCall> tableOf(PeerCall call) {
+    return call.hello().side() ? sidesInUse : inUse;
   }
 
   /** Counts a connection before its handshake; false if there are too many of them. */
@@ -248,13 +252,13 @@ final class InboundConnections {
    */
   boolean peerIn(PeerCall call) {
     String id = call.hello().id();
-    PeerCall other = inUse.putIfAbsent(id, call);
+    PeerCall other = tableOf(call).putIfAbsent(id, call);
     if (other != null) {
       if (other.number() > call.number()
           || !admission.refusalOfPeer(call.hello(), true).isEmpty()) {
         return false;
       }
-      if (!inUse.replace(id, other, call)) {
+      if (!tableOf(call).replace(id, other, call)) {
         return peerIn(call);
       }
       other.channel().close();
@@ -270,6 +274,6 @@ final class InboundConnections {
   }
 
   void peerOut(PeerCall call) {
-    inUse.remove(call.hello().id(), call);
+    tableOf(call).remove(call.hello().id(), call);
   }
 }

@@ -61,6 +61,7 @@ final class NettyTransport implements Transport {
   private final NettyConnector connector;
   private final int threads;
   private final BatchEncoder encoder;
+  private final SideConnections sides;
   private final Map<NodeId, PeerQueue> outboxes = new LinkedHashMap<>();
   private final List<PeerQueue> dirty = new ArrayList<>();
   private volatile EventLoop outbound;
@@ -88,6 +89,7 @@ final class NettyTransport implements Transport {
     MessageCodec codec = codecs.get();
     this.cluster = codec::cluster;
     this.encoder = new BatchEncoder(codec, ByteBufAllocator.DEFAULT);
+    this.sides = new SideConnections(loops, cluster, this::connection);
     this.listening = endpoint.listen();
   }
 
@@ -158,6 +160,7 @@ final class NettyTransport implements Transport {
         onLoop(() -> line.moved(address));
       }
     });
+    sides.peers(addresses);
     known = outboxes.keySet().stream().map(NodeId::name).collect(Collectors.toUnmodifiableSet());
     if (inboundConnections != null) {
       inboundConnections.known(known);
@@ -172,9 +175,12 @@ final class NettyTransport implements Transport {
   }
 
   private PeerQueue outbox(NodeId peer, PeerAddress address) {
-    return new PeerQueue(peer,
-        new PeerConnection(
-            endpoint, peer, address, connector, outbound, log, policy.tls(), new Findings()));
+    return new PeerQueue(peer, connection(peer, address, outbound, new Findings()));
+  }
+
+  private PeerConnection connection(
+      NodeId peer, PeerAddress address, EventLoop loop, PeerConnection.Listener owner) {
+    return new PeerConnection(endpoint, peer, address, connector, loop, log, policy.tls(), owner);
   }
 
   private final class Findings implements PeerConnection.Listener {
@@ -238,6 +244,14 @@ final class NettyTransport implements Transport {
       encoder.addTo(frame);
       frame.writeTo(free.get());
     }
+  }
+
+  @Override
+  public boolean sendAside(NodeId to, Message message) {
+    if (!closed) {
+      sides.send(to, message);
+    }
+    return true;
   }
 
   @Override

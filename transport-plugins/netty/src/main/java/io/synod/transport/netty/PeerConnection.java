@@ -50,6 +50,11 @@ final class PeerConnection {
     /** The id that this node shows. */
     ClusterId cluster();
 
+    /** Whether this is one of the {@link SideConnections}. */
+    default boolean isSide() {
+      return false;
+    }
+
     /** The peer has sent a message ahead of those on its own connection. */
     void ahead(NodeId peer, ByteBuffer bytes) throws MalformedException;
 
@@ -174,8 +179,9 @@ final class PeerConnection {
     state = State.CONNECTING;
     takes = true;
     Call call = new Call(address, tlsFailure);
-    Handshake.Hello hello =
+    Handshake.Hello usual =
         Handshake.Hello.ofPeer(endpoint, connector.limits().maxFrame(), listener.cluster());
+    Handshake.Hello hello = listener.isSide() ? usual.aside() : usual;
     through.dial(address, attempt++, loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }

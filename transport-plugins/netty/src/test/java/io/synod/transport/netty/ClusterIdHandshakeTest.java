@@ -45,7 +45,8 @@ class ClusterIdHandshakeTest {
 
   private static String refusal(RawPeer caller, long id) throws IOException {
     caller.say(
-        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id)).frame());
+        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id), false)
+            .frame());
     return caller.answer().refusal();
   }
 

@@ -1,6 +1,7 @@
 package io.synod.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.model.NodeId;
@@ -44,6 +45,21 @@ class SecondConnectionTest {
   private void delivers(RawPeer raw, long number) throws Exception {
     raw.say(RawPeer.frame(new ReadIndex(number)));
     assertThat(n1.next().message()).isEqualTo(new ReadIndex(number));
+  }
+
+  @Test
+  void aSideConnectionNeedsNoLoopAndReplacesNothing() throws Exception {
+    try (RawPeer usual = call(); TransportNode n2 = TransportNode.start(new NettyTransportPlugin(),
+        "c", "n2", new PeerAddress("127.0.0.1", 0), Settings.DEFAULTS)) {
+      delivers(usual, 1);
+      n2.knows(n1);
+      n2.busyWith(() -> {
+        n2.sendAside(n1.id(), new ReadIndex(2));
+        assertThatCode(() -> assertThat(n1.next().message()).isEqualTo(new ReadIndex(2)))
+            .doesNotThrowAnyException();
+      });
+      delivers(usual, 3);
+    }
   }
 
   @Test

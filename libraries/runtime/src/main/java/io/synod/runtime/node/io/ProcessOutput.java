@@ -1,5 +1,6 @@
 package io.synod.runtime.node.io;
 
+import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
@@ -13,6 +14,7 @@ import io.synod.runtime.node.monitor.Measurements;
 import io.synod.serving.LoopTask;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,6 +37,7 @@ public final class ProcessOutput implements DurabilityRule.Output {
   private Measurements measurements = Measurements.NONE;
   private PassiveAcceptorThreads passives;
   private Predicate<NodeId> sendsTo = id -> true;
+  private BiConsumer<NodeId, Message> heartbeats = (to, message) -> {};
   private long checkpoint = NONE;
   /** Written by the journal's thread. */
   private volatile long forced;
@@ -73,6 +76,17 @@ public final class ProcessOutput implements DurabilityRule.Output {
     measurements = observers;
   }
 
+  /** Sets who sees the heartbeats that leave. */
+  public void onHeartbeat(BiConsumer<NodeId, Message> receiver) {
+    heartbeats = receiver;
+  }
+
+  private void sent(NodeId to, Message message) {
+    if (message instanceof ElectionMessage.Alive) {
+      heartbeats.accept(to, message);
+    }
+  }
+
   /** What the algorithms of the node use. */
   public DurabilityRule effects() {
     return effects;
@@ -107,6 +121,7 @@ public final class ProcessOutput implements DurabilityRule.Output {
     boolean taken = passives != null && passives.take(to, message);
     if (!taken && sendsTo.test(to)) {
       transport.send(to, message);
+      sent(to, message);
     }
   }
 
@@ -114,6 +129,7 @@ public final class ProcessOutput implements DurabilityRule.Output {
   public void sendAhead(NodeId to, Message message) {
     if (sendsTo.test(to)) {
       transport.sendAhead(to, message);
+      sent(to, message);
     }
   }
 
