@@ -2,6 +2,8 @@ package io.synod.api.node;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Receives changes of a node; see {@link Node#addListener}. The node calls it on the executor for
@@ -24,6 +26,9 @@ public interface NodeListener {
   /**
    * This node no longer leads, it has stopped, or this listener was removed. Called once for each
    * call of {@link #leadershipGained}, before the next one.
+   *
+   * <p>A leader that reaches no quorum calls this within {@code synod.replication.quorum-timeout}
+   * (5 s), in a host plus {@code synod.host.timeout}, unless its process or its loop stands still.
    */
   default void leadershipLost() {}
 
@@ -35,4 +40,13 @@ public interface NodeListener {
    * if this is already so.
    */
   default void caughtUp() {}
+
+  /**
+   * Gives this listener a way to show in the node's status and log that its work has failed. Called
+   * before the other methods, each time that it is added. A decorator must forward it.
+   *
+   * @param warning sets the warning of this listener, or ends it if empty. Any thread may call it,
+   *     and it does not block. The warning also ends when the listener is removed
+   */
+  default void warnThrough(Consumer<Optional<String>> warning) {}
 }

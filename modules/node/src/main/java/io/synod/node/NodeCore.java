@@ -35,11 +35,13 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
 import io.synod.node.leader.CommonElection;
 import io.synod.node.leader.Succession;
+import io.synod.node.leader.Tenure;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.Peers;
@@ -56,6 +58,7 @@ import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.Schedule;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * One node without threads, clocks or I/O: a list of its parts, and of where each message and each
@@ -76,6 +79,7 @@ public final class NodeCore implements MessageHandler {
   private final PluginHost plugins;
   private final LinkWatch links;
   private final Succession succession;
+  private final Tenure tenure;
   private final NodeState state;
   private final SnapshotSupply supply;
   private final Rebuild rebuild;
@@ -106,6 +110,7 @@ public final class NodeCore implements MessageHandler {
     links = LinkWatch.of(context);
     succession = new Succession(layers, plugins, peers,
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
+    tenure = new Tenure(layers, peers.detector(), replica::leaderToken);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     supply = new SnapshotSupply(layers, replication, state.snapshots());
     rebuild = new Rebuild(layers, questions, peers.detector(), store);
@@ -335,6 +340,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     members.automatic().endOfTurn();
     peers.disks().endOfTurn();
+    tenure.endOfTurn();
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
     if (layers.consensus().inFlight() == 0) {
@@ -352,6 +358,12 @@ public final class NodeCore implements MessageHandler {
   /** Accepts commands and reads. */
   public ReplicatedStateMachine machine() {
     return replication.replica();
+  }
+
+  /** Submits a command that takes effect only under the leadership with that fencing token. */
+  public void submitAsLeader(long token, byte[] command, Consumer<Outcome> then) {
+    Optional<Long> own = Optional.of(token);
+    replication.replica().submitFenced(() -> tenure.token().equals(own), command, then);
   }
 
   /** From now on that host vouches for peers, and tells this node to sleep and wake. */
@@ -385,6 +397,11 @@ public final class NodeCore implements MessageHandler {
   /** Shows and changes the members. */
   public MemberChanges members() {
     return members;
+  }
+
+  /** The leadership as the application sees it. */
+  public Tenure tenure() {
+    return tenure;
   }
 
   /** Passes leadership on. */
