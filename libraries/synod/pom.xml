@@ -22,6 +22,41 @@
   </dependencies>
   <build>
     <plugins>
+      <!-- Adds a descriptor to the finished jar. Among the sources, it would make Maven compile and test on the module path, where
+           merged jars and what they were merged from contradict each other. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>descriptor</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="work" location="${project.build.directory}/module"/>
+                <property name="jar" location="${project.build.directory}/${project.build.finalName}.jar"/>
+                <delete dir="${work}"/>
+                <mkdir dir="${work}"/>
+                <javac srcdir="src/main/module" destdir="${work}" release="17" sourcepath="" nowarn="true" includeantruntime="false">
+                  <compilerarg value="--patch-module=${module.name}=${project.build.outputDirectory}"/>
+                  <modulepath>
+                    <restrict>
+                      <path refid="maven.runtime.classpath"/>
+                      <name regex="(synod-(api|core|runtime)|slf4j-api|guava|failureaccess|snakeyaml|inject-api)-[0-9][^/]*jar"/>
+                    </restrict>
+                  </modulepath>
+                </javac>
+                <zip destfile="${work}/named.jar" modificationtime="2026-01-01T00:00:00">
+                  <zipfileset src="${jar}" includes="META-INF/MANIFEST.MF"/>
+                  <zipfileset src="${jar}" excludes="META-INF/MANIFEST.MF,module-info.class"/>
+                  <fileset file="${work}/module-info.class"/>
+                </zip>
+                <move file="${work}/named.jar" tofile="${jar}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>

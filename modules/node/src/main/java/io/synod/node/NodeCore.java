@@ -369,6 +369,7 @@ public final class NodeCore implements MessageHandler {
   /** From now on that host vouches for peers, and tells this node to sleep and wake. */
   public Activity runsInHost(Activity.Host host) {
     health.diagnosis().runsInHost();
+    replication.checks().runsInHost();
     PeerRecords.of(layers.context())
         .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
     return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);

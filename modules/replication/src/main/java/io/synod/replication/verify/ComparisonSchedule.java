@@ -42,6 +42,7 @@ final class ComparisonSchedule {
   private final long everyNanos;
   /** Whether the operator has chosen the period, whatever it costs. */
   private final boolean isFixed;
+  private boolean isInHost;
   private Reason reason = Reason.NONE;
   private InstanceId startedAfter = InstanceId.NONE;
   /** These three concern the last comparison, whichever node has asked for it. */
@@ -127,16 +128,18 @@ final class ComparisonSchedule {
 
   /** Called every second. */
   void check() {
-    if (isUrgent() || now() - lastNanos >= everyNanos && (reason != Reason.NONE || hasChanged())
-        && isWorthIt(0)) {
+    boolean hasReason = reason != Reason.NONE && !isInHost || hasChanged();
+    if (isUrgent() || hasReason && now() - lastNanos >= everyNanos && isWorthIt(0)) {
       compare();
     }
   }
 
-  /**
-   * The group is about to quiesce, so this may be the last chance for long. A restart alone is no
-   * reason, because that of a host concerns all its groups.
-   */
+  /** A restart alone is then no reason to compare, because it concerns all groups of the host. */
+  void runsInHost() {
+    isInHost = true;
+  }
+
+  /** The group is about to quiesce, so this may be the last chance for long. */
   void beforeRest() {
     if (isUrgent() || hasChanged() && isWorthIt(BORROWED_NANOS)) {
       compare();

@@ -93,6 +93,10 @@ public final class DivergenceChecks {
     schedule.check();
   }
 
+  public void runsInHost() {
+    schedule.runsInHost();
+  }
+
   /** The group is about to quiesce. This may begin a comparison, for which it must stay awake. */
   public void beforeRest() {
     schedule.beforeRest();
