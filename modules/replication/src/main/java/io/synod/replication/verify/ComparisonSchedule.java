@@ -42,7 +42,6 @@ final class ComparisonSchedule {
   private final long everyNanos;
   /** Whether the operator has chosen the period, whatever it costs. */
   private final boolean isFixed;
-  private boolean isInHost;
   private Reason reason = Reason.NONE;
   private InstanceId startedAfter = InstanceId.NONE;
   /** These three concern the last comparison, whichever node has asked for it. */
@@ -126,17 +125,12 @@ final class ComparisonSchedule {
     paidUntil = now() - Math.min(saved, SAVED_NANOS);
   }
 
-  /** Called every second. */
-  void check() {
-    boolean hasReason = reason != Reason.NONE && !isInHost || hasChanged();
+  /** Called every second. {@code afterRestarts}: whether a restart alone is a reason. */
+  void check(boolean afterRestarts) {
+    boolean hasReason = reason != Reason.NONE && afterRestarts || hasChanged();
     if (isUrgent() || hasReason && now() - lastNanos >= everyNanos && isWorthIt(0)) {
       compare();
     }
-  }
-
-  /** A restart alone is then no reason to compare, because it concerns all groups of the host. */
-  void runsInHost() {
-    isInHost = true;
   }
 
   /** The group is about to quiesce, so this may be the last chance for long. */

@@ -35,6 +35,7 @@ public final class DivergenceChecks {
   private final ComparisonSchedule schedule;
   private final StateVerdict verdict;
   private final Optional<ResultComparison> results;
+  private boolean isInHost;
 
   /** Before the first value is applied. {@code records} keep the verdict. */
   public DivergenceChecks(NodeContext context, Applier applier, LeaderForwarder forwarder,
@@ -88,13 +89,14 @@ public final class DivergenceChecks {
   public void check() {
     if (Feature.RESULT_COMPARISON.isIn(applier.logFormat())
         && !applier.lastCommand().equals(InstanceId.NONE)) {
-      results.ifPresent(ResultComparison::report);
+      results.ifPresent(comparison -> comparison.report(!isInHost));
     }
-    schedule.check();
+    schedule.check(!isInHost);
   }
 
+  /** Only commands then cause checks, because the restart of a host wakes all its groups. */
   public void runsInHost() {
-    schedule.runsInHost();
+    isInHost = true;
   }
 
   /** The group is about to quiesce. This may begin a comparison, for which it must stay awake. */

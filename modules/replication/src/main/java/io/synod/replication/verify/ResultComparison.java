@@ -25,6 +25,7 @@ final class ResultComparison {
   private final ComparisonSchedule states;
   private final long run;
   private final Map<NodeId, PeerResults> peers = new TreeMap<>();
+  private Optional<ResultSum> reported = Optional.empty();
 
   ResultComparison(NodeContext context, ResultHashes own, Supplier<Collection<NodeId>> members,
       ComparisonSchedule states) {
@@ -35,13 +36,16 @@ final class ResultComparison {
     this.run = context.random().nextLong();
   }
 
-  /** Called every second. */
-  void report() {
+  /** Called every second. Unless it {@code repeats} the last sum, it sends only a new one. */
+  void report(boolean repeats) {
     peers.entrySet().removeIf(peer -> !isCompared(peer.getKey()) || peer.getValue().isOutdated());
     ResultSum sum =
         new ResultSum(run, own.origin(), own.last(), own.sumAt(own.last()).orElseThrow());
-    members.get().stream().filter(this::isCompared)
-        .forEach(peer -> context.effects().sendNow(peer, sum));
+    if (repeats || !reported.equals(Optional.of(sum))) {
+      reported = Optional.of(sum);
+      members.get().stream().filter(this::isCompared)
+          .forEach(peer -> context.effects().sendNow(peer, sum));
+    }
     peers.forEach((id, peer) -> {
       peer.catchUp();
       search(id, peer);
