@@ -61,6 +61,7 @@ public final class DivergenceChecks {
       schedule.begun();
       verifier.onEntry(request);
     });
+    results.ifPresent(ResultComparison::start);
     schedule.start();
     verdict.start();
     checkRepair();

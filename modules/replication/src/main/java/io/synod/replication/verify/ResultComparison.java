@@ -36,11 +36,19 @@ final class ResultComparison {
     this.run = context.random().nextLong();
   }
 
+  /** The log is replayed. Its results are nothing new, and the next sum includes them. */
+  void start() {
+    reported = Optional.of(sum());
+  }
+
+  private ResultSum sum() {
+    return new ResultSum(run, own.origin(), own.last(), own.sumAt(own.last()).orElseThrow());
+  }
+
   /** Called every second. Unless it {@code repeats} the last sum, it sends only a new one. */
   void report(boolean repeats) {
     peers.entrySet().removeIf(peer -> !isCompared(peer.getKey()) || peer.getValue().isOutdated());
-    ResultSum sum =
-        new ResultSum(run, own.origin(), own.last(), own.sumAt(own.last()).orElseThrow());
+    ResultSum sum = sum();
     if (repeats || !reported.equals(Optional.of(sum))) {
       reported = Optional.of(sum);
       members.get().stream().filter(this::isCompared)

@@ -32,7 +32,7 @@ class FencedCommandTest {
       });
       told.at(4, () -> told.workload.submitThrough(1));
       told.at(5, told.links::heal);
-      told.when(5, () -> n1.core().report().status().waiting() == 0, () -> {});
+      told.when(5, () -> n1.core().report().status().pendingCommands() == 0, () -> {});
     });
     SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).seconds(8)
         .load(1, 100).faults(EnumSet.noneOf(FaultKind.class)).script(story, false).run();
