@@ -12,7 +12,6 @@ import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.StateMachine;
 import io.synod.testkit.cluster.FreePorts;
-import io.synod.typed.Context;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
