@@ -106,7 +106,8 @@ class CostInHostsTest {
     hosts.restart(hosts.host(1));
     hosts.run(15);
 
-    assertThat(counts.ofGroup.size()).isBetween(1, 100);
+    // Besides the rounds, it tells each peer once the results of what it has learned again.
+    assertThat(counts.ofGroup.size()).isBetween(1, 100 + 2);
   }
 
   private ScriptedHosts quiescent(String variant) {
