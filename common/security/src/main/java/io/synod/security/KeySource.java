@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Where a process gets its certificate and its authorities. {@code toString} names the place. */
 interface KeySource {
-  /** What is there now; empty if it is as before. The exception says what is missing or wrong. */
+  /** Returns the current keys; empty if they are unchanged. The exception says what is wrong. */
   Optional<KeyFiles> changes(Optional<KeyFiles> before) throws IOException;
 
   /** Three PEM files. */

@@ -498,9 +498,14 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private void announceSoon() {
     if (!announcing) {
       announcing = true;
+      InstanceId waiting = learner.decided();
       context.timers().lazily(ANNOUNCED_WITHIN_NANOS, () -> {
         announcing = false;
-        announce();
+        if (waiting.equals(learner.decided())) {
+          announce();
+        } else if (announceIn != null) { // a later decision, whose time is not over
+          announceSoon();
+        }
       });
     }
   }

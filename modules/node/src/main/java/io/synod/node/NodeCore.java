@@ -135,7 +135,7 @@ public final class NodeCore implements MessageHandler {
   /** The status shows the warnings in this order. */
   private void collect(Concerns concerns, Surroundings around) {
     concerns.warning(replication.checks()::warningOfStates, "the states are equal again", 0);
-    concerns.warning(replication.checks()::warningOfResults, "the results are compared anew");
+    concerns.warning(replication.checks()::warningOfResults, "no results are known to differ");
     concerns.behind(rebuild::problem);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
     peers.absent().reportTo(concerns);

@@ -65,7 +65,7 @@ final class SnapshotSupply {
     return true;
   }
 
-  /** A node that joins hears only from the leader, so it can ask nobody else. */
+  /** A node that joins hears only from the leader, so it cannot ask another replica. */
   private void giveWayFor(NodeId peer) {
     List<NodeId> candidates = layers.election().candidates().stream().sorted().toList();
     if (broadcast.leading() && isOutvoted() && !candidates.isEmpty()

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("simulation")
 class BusyMachineTest {
-  private static final int SEEDS = 10;
+  private static final int SEEDS = 30;
   private static final long FROM = 2 * EventSimulator.SECOND;
   private static final long UNTIL = 22 * EventSimulator.SECOND;
   private static final long LOOK = 10 * EventSimulator.MILLI;
