@@ -464,6 +464,16 @@
                   <exclude>io/netty/util/collection/Byte*</exclude>
                   <exclude>io/netty/util/collection/Char*</exclude>
                   <exclude>io/netty/util/collection/Short*</exclude>
+                  <exclude>io/netty/util/collection/LongCollections*</exclude>
+                  <exclude>io/netty/util/collection/LongObjectHashMap*</exclude>
+                  <exclude>io/netty/util/concurrent/NonStickyEventExecutorGroup*</exclude>
+                  <exclude>io/netty/util/concurrent/UnorderedThreadPoolEventExecutor*</exclude>
+                  <exclude>io/netty/util/internal/ObjectCleaner*</exclude>
+                  <exclude>io/netty/util/NetUtilSubstitutions*</exclude>
+                  <exclude>io/netty/buffer/ByteBufProcessor*</exclude>
+                  <exclude>io/netty/channel/DefaultMaxBytesRecvByteBufAllocator*</exclude>
+                  <exclude>io/netty/channel/PendingWriteQueue*</exclude>
+                  <exclude>io/netty/handler/stream/ChunkedWriteHandler*</exclude>
                 </excludes>
               </filter>
             </filters>

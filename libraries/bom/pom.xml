@@ -16,6 +16,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId><version>${project.version}</version></dependency>
@@ -23,7 +24,6 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-linearizability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
