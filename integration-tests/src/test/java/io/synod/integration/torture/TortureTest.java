@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code synod torture}: Synod has no finding, and a cluster that is broken on purpose has. */
 class TortureTest {
-  private static final String APPLY = "result = machine.apply(context, command);";
+  private static final String APPLY =
+      "result = Objects.requireNonNullElse(machine.apply(context, command), EMPTY);";
   /** A busy machine causes no finding. */
   private static final String PATIENT = "--seed 1 --clients 2 --recovery-timeout 300 ";
   /** For runs that wait until the time is over. It must still suffice to found the cluster. */
