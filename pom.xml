@@ -84,6 +84,7 @@
     <module>common/admin-port</module>
     <module>libraries/admin</module>
     <module>testkit/junit</module>
+    <module>apps/commands</module>
     <module>apps/server</module>
     <module>apps/tools</module>
     <module>libraries/spring-boot-starter</module>
@@ -269,6 +270,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-admin-port</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-junit</artifactId><version>${project.version}</version></dependency>

@@ -57,6 +57,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-admin-port</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-commands</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-example-embedding</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-example-disk</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-example-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -7,7 +7,7 @@
   <suppress checks="MissingJavadocType|JavadocPackage" files="[/\\]src[/\\]test[/\\]java[/\\]"/>
 
   <!-- The command line's job is to print. -->
-  <suppress id="SystemOut" files="[/\\](server|tools)[/\\]src[/\\]"/>
+  <suppress id="SystemOut" files="[/\\](commands|server|tools)[/\\]src[/\\]"/>
 
   <!-- A process of a benchmark, which prints its result for the command line. -->
   <suppress id="SystemOut" files="[/\\]DiskNode\.java"/>

@@ -23,6 +23,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-admin-port</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-commands</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-disk</artifactId></dependency>
     <!-- The optional parts of the library. -->
     <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><scope>runtime</scope></dependency>
@@ -41,7 +42,6 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><scope>test</scope></dependency>
@@ -66,7 +66,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Adds the admin port, and the parts of Netty that synod-transport-netty does not have. -->
+        <!-- Adds the admin port, the commands, and the parts of Netty that synod-transport-netty does not have. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -76,6 +76,7 @@
               <artifactSet>
                 <includes>
                   <include>io.synod.modules:synod-admin-port</include>
+                  <include>io.synod.modules:synod-commands</include>
                   <include>io.netty:netty-codec-http</include>
                   <include>io.netty:netty-codec-compression</include>
                 </includes>

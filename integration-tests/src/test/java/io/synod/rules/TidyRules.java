@@ -94,7 +94,8 @@ final class TidyRules {
     if (file.isAlgorithm()) {
       refuse(code, LOCK, "one loop runs the algorithms: no locks in them");
     }
-    if (file.isMainJava() && !Set.of("apps/server", "apps/tools").contains(file.module())
+    if (file.isMainJava()
+        && !Set.of("apps/commands", "apps/server", "apps/tools").contains(file.module())
         && !OF_THE_PROCESS.contains(file.name())) {
       refuse(code, MUTABLE_CONSTANT, "static state: two nodes must fit into one JVM");
     }

@@ -1,13 +1,7 @@
 /**
- * The {@code synod} command line, and the server that runs a node. This package has {@code Main}
- * and the keys of the server; the module {@code tools} adds commands for developers.
- * <ul>
- * <li>The state: {@code kv} is the state machine, and {@code resp} its Redis port.
- * <li>The admin port: {@code admin} has its answers, {@code http} the port itself, and
- *     {@code admin.client} the other end.
- * <li>The commands: {@code command}, {@code members}, {@code backup}, {@code keys} and
- *     {@code diskserver}; {@code cli} has what they share.
- * </ul>
+ * The key-value server, an application of the library. This package has {@code Main} and its keys.
+ * {@code kv} is the state machine, {@code resp} its Redis port, and {@code shards} spreads it over
+ * the groups of hosts. {@code command} and {@code backup} add it to the operator's commands.
  *
  * <p>May use its sub-packages, which use only {@code ServerSettings} from here. Never the tools or
  * the testkit.

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
-import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.RunningServer;
 import io.synod.testkit.cluster.NodeAddresses;
 import java.io.PrintWriter;

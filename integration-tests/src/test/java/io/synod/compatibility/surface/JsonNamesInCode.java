@@ -2,7 +2,7 @@ package io.synod.compatibility.surface;
 
 import io.synod.admin.AdminServer;
 import io.synod.admin.http.AdminResponse;
-import io.synod.server.cli.JsonLine;
+import io.synod.commands.cli.JsonLine;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
 import java.lang.reflect.Method;

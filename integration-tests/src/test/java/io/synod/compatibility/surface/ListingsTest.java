@@ -3,7 +3,7 @@ package io.synod.compatibility.surface;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Setting;
-import io.synod.server.cli.JsonLine;
+import io.synod.commands.cli.JsonLine;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -19,7 +19,8 @@ public record Surface(Map<String, Listing> listings) {
     PublishedTypes types = PublishedTypes.read();
     CommandLine line = Main.commandLine();
     ByteCode programs =
-        new ByteCode(PublishedTypes.namesIn("common/admin-port", "apps/server", "apps/tools"));
+        new ByteCode(PublishedTypes.namesIn(
+            "common/admin-port", "apps/commands", "apps/server", "apps/tools"));
     return new Surface(Map.of(
         "types.txt", JavaTypes.of(types.stable()),
         "configuration.txt", ConfigurationKeys.of(types),

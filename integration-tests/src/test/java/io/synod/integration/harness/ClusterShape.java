@@ -2,8 +2,8 @@ package io.synod.integration.harness;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
+import io.synod.commands.node.ClusterLayout;
 import io.synod.runtime.config.Variant;
-import io.synod.server.command.ClusterLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,9 @@
 package io.synod.server.backup;
 
 import io.synod.api.storage.StorageException;
+import io.synod.commands.application.RestorePlan;
 import io.synod.runtime.host.backup.BackupFile;
+import io.synod.runtime.host.backup.ClusterRestore;
 import io.synod.runtime.host.backup.SavedGroups;
 import io.synod.server.resp.ShardSlots;
 import io.synod.server.shards.Shards;
@@ -17,12 +19,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The shards among the groups of a backup. A single node counts as the only shard. */
-record SavedShards(SavedGroups backup, Shards shards) {
+public record SavedShards(SavedGroups backup, Shards shards) {
 
   /** Checks a directory of groups, or the file of a single node. Blocks. */
-  static SavedShards read(Path path, Consumer<String> progress) throws IOException {
+  public static SavedShards read(Path path, Consumer<String> progress) throws IOException {
     SavedGroups backup = Files.isDirectory(path) ? SavedGroups.read(path, progress) : single(path);
     Set<Shards> named = backup.groups().values().stream()
         .flatMap(saved -> ShardSlots.shardsIn(saved.file().header().part()).stream())
@@ -45,6 +48,34 @@ record SavedShards(SavedGroups backup, Shards shards) {
     }
     return SavedGroups.of(new TreeMap<>(
         Map.of(Shards.name(0), new SavedGroups.Saved(file, Optional.empty()))), List.of());
+  }
+
+  /** The groups for hosts with these shards. Keys are sorted in {@code scratch} if need be. */
+  public RestorePlan into(Shards wanted, Path scratch, Consumer<String> steps)
+      throws StorageException {
+    boolean complete = missing().isEmpty();
+    boolean asSaved = shards.equals(wanted) && (nameTheirSlots() || !complete);
+    if (!asSaved && !complete) {
+      throw new StorageException("it lacks " + String.join(", ", missing()) + ", whose keys"
+          + " would seem not to exist. Add their files. Or restore it into a cluster with its own"
+          + " number of shards, create the missing ones there, and back that cluster up");
+    }
+    Stream<ClusterRestore.Part> unchanged = backup.groups().keySet().stream()
+        .filter(name -> Shards.numberOf(name).map(shard -> asSaved && shard < wanted.count())
+            .orElse(true))
+        .map(backup::part);
+    Resharding resharding = new Resharding(this, wanted, scratch, steps);
+    IntStream made = IntStream.range(0, asSaved ? 0 : wanted.count());
+    return new RestorePlan(Stream.concat(unchanged, made.mapToObj(resharding::part)).toList(),
+        warnings(), missing(), resharding::close);
+  }
+
+  private List<String> warnings() {
+    Stream<String> leftOut = backup.groups().keySet().stream()
+        .flatMap(name -> Shards.numberOf(name).stream()).filter(shard -> shard >= shards.count())
+        .map(shard -> Shards.name(shard) + " had no slots, and is left out: give it another name"
+            + " with 'synod groups restore'");
+    return Stream.concat(backup.warnings().stream(), leftOut).toList();
   }
 
   SavedGroups.Saved shard(int number) {

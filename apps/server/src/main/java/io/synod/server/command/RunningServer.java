@@ -9,6 +9,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.metrics.CommandTraces;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.HostBuilder;
@@ -21,7 +22,6 @@ import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
-import io.synod.server.resp.ShardSlots;
 import io.synod.server.shards.HostLabels;
 import io.synod.server.shards.ShardKeeper;
 import io.synod.server.shards.Shards;
@@ -103,10 +103,9 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /** A host with key-value machines. {@code config} is resolved from the other two. */
-  public static HostBuilder hostOf(NodeConfig config, Path file, Map<String, String> overrides) {
-    Shards shards = new Shards(config.get(ServerSettings.KV_SHARDS));
-    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all()).machines(
-        group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)));
+  private static HostBuilder hostOf(NodeConfig config, Path file, Map<String, String> overrides) {
+    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
+        .machines(group -> new KeyValueHosts().machine(config.settings(), group));
     overrides.forEach(builder::set);
     return builder;
   }

@@ -2,9 +2,9 @@ package io.synod.server.command;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.IoErrors;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.IoErrors;
 import java.io.IOException;
 
 /** Opens the ports of a server, and names them. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.replication.Limits;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.shards.HostLabels;
 import java.io.IOException;

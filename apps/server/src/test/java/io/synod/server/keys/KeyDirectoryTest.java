@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.plugin.Settings;
+import io.synod.commands.keys.PemFiles;
 import io.synod.security.Identity;
 import io.synod.security.KeyDirectory;
 import io.synod.security.Keys;

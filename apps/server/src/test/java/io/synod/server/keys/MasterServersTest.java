@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.keys.UsersFile;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.master.MasterValues;
 import io.synod.runtime.master.MasterKey;

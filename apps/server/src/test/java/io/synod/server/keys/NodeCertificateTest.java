@@ -11,6 +11,7 @@ import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
+import io.synod.commands.keys.UsersFile;
 import io.synod.runtime.Synod;
 import io.synod.security.Account;
 import io.synod.security.Role;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Settings;
+import io.synod.commands.keys.CertificateAuthority;
+import io.synod.commands.keys.UsersFile;
 import io.synod.security.Account;
 import io.synod.security.Accounts;
 import io.synod.security.Keys;

@@ -1,5 +1,6 @@
 package io.synod.server.keys;
 
+import io.synod.commands.keys.CertificateAuthority;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.synod.tools.bench;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.OptionValues;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.node.OptionValues;
 import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.groups.GroupsCommand;
 import io.synod.tools.bench.move.ReconfigurableSynod;

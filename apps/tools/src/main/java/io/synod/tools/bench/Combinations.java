@@ -1,6 +1,6 @@
 package io.synod.tools.bench;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

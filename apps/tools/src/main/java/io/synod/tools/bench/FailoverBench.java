@@ -1,6 +1,6 @@
 package io.synod.tools.bench;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.report.Numbers;

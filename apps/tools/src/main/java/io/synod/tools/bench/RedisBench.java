@@ -1,6 +1,6 @@
 package io.synod.tools.bench;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.ServerCluster;

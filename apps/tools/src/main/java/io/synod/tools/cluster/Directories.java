@@ -1,7 +1,7 @@
 package io.synod.tools.cluster;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.IoErrors;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.IoErrors;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

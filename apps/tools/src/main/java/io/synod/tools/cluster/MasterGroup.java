@@ -2,9 +2,9 @@ package io.synod.tools.cluster;
 
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.node.VariantPlugins;
 import io.synod.reconfig.master.MasterSettings;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.command.VariantPlugins;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;

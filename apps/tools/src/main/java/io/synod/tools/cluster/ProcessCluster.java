@@ -1,6 +1,6 @@
 package io.synod.tools.cluster;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.RealCluster;
 import java.io.IOException;

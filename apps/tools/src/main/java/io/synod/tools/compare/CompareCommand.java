@@ -1,15 +1,15 @@
 package io.synod.tools.compare;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.cost.Costs;
+import io.synod.commands.node.ConfigurationLoader;
+import io.synod.commands.node.OptionValues;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.cost.CommandCosts;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.ConfigurationLoader;
-import io.synod.server.command.OptionValues;
-import io.synod.server.cost.Costs;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Picture;
 import io.synod.tools.report.Report;

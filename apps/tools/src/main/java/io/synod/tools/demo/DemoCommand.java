@@ -1,12 +1,12 @@
 package io.synod.tools.demo;
 
 import io.synod.api.plugin.Slot;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.IoErrors;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.node.OptionValues;
+import io.synod.commands.node.VariantPlugins;
 import io.synod.runtime.config.Variant;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.IoErrors;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.OptionValues;
-import io.synod.server.command.VariantPlugins;
 import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeStarter;

@@ -1,8 +1,8 @@
 package io.synod.tools.demo;
 
 import io.synod.api.replication.StateMachine;
+import io.synod.commands.node.VariantPlugins;
 import io.synod.runtime.config.Variant;
-import io.synod.server.command.VariantPlugins;
 import io.synod.tools.scenario.Nodes;
 import io.synod.tools.scenario.Run;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.synod.tools.demo;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;

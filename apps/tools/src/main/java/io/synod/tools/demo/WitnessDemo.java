@@ -2,7 +2,7 @@ package io.synod.tools.demo;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.report.Row;

@@ -1,7 +1,7 @@
 package io.synod.tools.figures;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Tool;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Tool;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.load.StolenTime;

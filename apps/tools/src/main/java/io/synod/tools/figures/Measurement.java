@@ -2,7 +2,7 @@ package io.synod.tools.figures;
 
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;

@@ -1,11 +1,11 @@
 package io.synod.tools.history;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.IoErrors;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
-import io.synod.server.cli.Tool;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.IoErrors;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Table;
+import io.synod.commands.cli.Tool;
 import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.Model;

@@ -1,7 +1,7 @@
 package io.synod.tools.load;
 
 import io.synod.api.replication.StateMachine;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import java.time.Duration;

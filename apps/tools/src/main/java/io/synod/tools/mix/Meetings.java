@@ -1,6 +1,6 @@
 package io.synod.tools.mix;
 
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.Table;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.synod.tools.network;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

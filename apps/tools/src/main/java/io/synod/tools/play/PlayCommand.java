@@ -1,12 +1,12 @@
 package io.synod.tools.play;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.IoErrors;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.node.ConfigurationLoader;
+import io.synod.commands.node.OptionValues;
 import io.synod.runtime.config.Variant;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.IoErrors;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.ConfigurationLoader;
-import io.synod.server.command.OptionValues;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import java.awt.Desktop;

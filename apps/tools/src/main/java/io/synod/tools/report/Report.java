@@ -1,8 +1,8 @@
 package io.synod.tools.report;
 
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

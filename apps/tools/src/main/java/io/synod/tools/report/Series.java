@@ -1,6 +1,6 @@
 package io.synod.tools.report;
 
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

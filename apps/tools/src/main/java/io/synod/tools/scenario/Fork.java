@@ -1,8 +1,8 @@
 package io.synod.tools.scenario;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.JsonLine;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.tools.report.Row;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.synod.tools.scenario;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

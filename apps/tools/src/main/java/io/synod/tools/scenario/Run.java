@@ -1,9 +1,9 @@
 package io.synod.tools.scenario;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Progress;
 import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;

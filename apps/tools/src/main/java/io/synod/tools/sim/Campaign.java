@@ -1,7 +1,7 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Progress;
 import io.synod.testkit.simulator.Simulation;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Table;
 import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;

@@ -1,6 +1,6 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.Table;
 import io.synod.testkit.oracle.Violation;
 import java.io.PrintWriter;
 import java.util.ArrayList;

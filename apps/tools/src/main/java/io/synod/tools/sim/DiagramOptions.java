@@ -1,8 +1,8 @@
 package io.synod.tools.sim;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.IoErrors;
 import io.synod.node.variant.VariantText;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.IoErrors;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.simulator.Simulation;

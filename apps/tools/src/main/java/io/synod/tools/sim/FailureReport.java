@@ -1,7 +1,7 @@
 package io.synod.tools.sim;
 
+import io.synod.commands.cli.Progress;
 import io.synod.node.variant.VariantText;
-import io.synod.server.cli.Progress;
 import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.shrink.Shrinker;
 import io.synod.testkit.shrink.Shrunk;

@@ -1,9 +1,9 @@
 package io.synod.tools.sim;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Table;
 import io.synod.node.variant.VariantText;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.Scenario;

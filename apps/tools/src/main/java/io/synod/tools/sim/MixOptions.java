@@ -1,6 +1,6 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.Variants;
 import io.synod.tools.bank.Flaw;

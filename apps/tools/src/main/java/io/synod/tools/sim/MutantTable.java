@@ -1,9 +1,9 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
-import io.synod.server.cli.Table;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Progress;
+import io.synod.commands.cli.Table;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;

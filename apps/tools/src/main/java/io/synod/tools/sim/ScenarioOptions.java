@@ -1,7 +1,7 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.command.OptionValues;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.node.OptionValues;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Scenario;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.synod.tools.sim;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 
 /** The seeds from {@code first} to {@code last}, both included. */
 record SeedRange(long first, long last) {

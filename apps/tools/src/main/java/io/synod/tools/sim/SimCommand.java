@@ -1,15 +1,15 @@
 package io.synod.tools.sim;
 
 import io.synod.api.plugin.VariantNames;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.IoErrors;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Progress;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.node.ConfigurationLoader;
+import io.synod.commands.node.OptionValues;
 import io.synod.node.variant.VariantText;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.IoErrors;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.ConfigurationLoader;
-import io.synod.server.command.OptionValues;
 import io.synod.testkit.mutation.HostMutants;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.mutation.Mutants;

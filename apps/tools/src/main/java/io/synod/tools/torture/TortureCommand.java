@@ -1,15 +1,15 @@
 package io.synod.tools.torture;
 
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.ExitCodes;
+import io.synod.commands.cli.JsonLine;
+import io.synod.commands.cli.Table;
+import io.synod.commands.cli.Tool;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
 import io.synod.server.ServerSettings;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
-import io.synod.server.cli.Tool;
-import io.synod.server.command.ConfigurationLoader;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.network.NamespaceNetwork;

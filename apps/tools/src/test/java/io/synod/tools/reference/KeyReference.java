@@ -2,9 +2,9 @@ package io.synod.tools.reference;
 
 import io.synod.api.plugin.Setting;
 import io.synod.client.ClientSettings;
+import io.synod.commands.node.ConfigCommand;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.runtime.config.Catalog;
-import io.synod.server.command.ConfigCommand;
-import io.synod.server.command.ConfigurationLoader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

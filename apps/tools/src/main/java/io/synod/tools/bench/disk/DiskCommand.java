@@ -1,7 +1,7 @@
 package io.synod.tools.bench.disk;
 
+import io.synod.commands.cli.Tool;
 import io.synod.server.ServerSettings;
-import io.synod.server.cli.Tool;
 import io.synod.server.shards.Shards;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;

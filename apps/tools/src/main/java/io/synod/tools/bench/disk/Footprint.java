@@ -1,6 +1,6 @@
 package io.synod.tools.bench.disk;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;

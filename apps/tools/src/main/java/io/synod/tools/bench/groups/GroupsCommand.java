@@ -1,7 +1,7 @@
 package io.synod.tools.bench.groups;
 
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Tool;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.cli.Tool;
 import io.synod.tools.bench.peers.Comparison;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;

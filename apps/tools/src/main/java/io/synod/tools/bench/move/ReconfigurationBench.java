@@ -1,6 +1,6 @@
 package io.synod.tools.bench.move;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.LocalCluster;

@@ -1,6 +1,6 @@
 package io.synod.tools.bench.peers;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.load.StolenTime;
 import io.synod.tools.report.Numbers;

@@ -2,8 +2,8 @@ package io.synod.tools.bench.scaling;
 
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.server.ServerSettings;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import io.synod.tools.cluster.LocalCluster;

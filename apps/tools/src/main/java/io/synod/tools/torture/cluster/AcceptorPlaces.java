@@ -2,7 +2,7 @@ package io.synod.tools.torture.cluster;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
-import io.synod.server.command.ClusterLayout;
+import io.synod.commands.node.ClusterLayout;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.synod.tools.torture.cluster;
 
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
+import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.node.OptionValues;
+import io.synod.commands.node.VariantPlugins;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.Variant;
 import io.synod.server.ServerSettings;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.command.OptionValues;
-import io.synod.server.command.VariantPlugins;
 import io.synod.server.shards.Shards;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.tools.cluster.WitnessName;

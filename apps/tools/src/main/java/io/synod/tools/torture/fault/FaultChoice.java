@@ -1,6 +1,6 @@
 package io.synod.tools.torture.fault;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.torture.cluster.Subject;
 import io.synod.tools.torture.fault.Fault.Loses;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.synod.tools.torture.fault;
 
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.report.Timeline;

@@ -3,7 +3,7 @@ package io.synod.tools.torture.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.transport.PeerAddress;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.tools.torture.cluster.TortureCluster;

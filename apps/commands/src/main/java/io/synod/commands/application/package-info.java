@@ -1,0 +1,6 @@
+/**
+ * What the commands ask of the program whose command line they are.
+ *
+ * <p>May use the runtime. Never a command.
+ */
+package io.synod.commands.application;

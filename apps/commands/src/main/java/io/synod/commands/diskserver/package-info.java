@@ -1,0 +1,7 @@
+/**
+ * The command that serves passive acceptors to processes that share no file system.
+ *
+ * <p>May use {@code cli}, {@code security}, and {@code storage.disk}, which has the server itself.
+ * Never the runtime: it runs no node.
+ */
+package io.synod.commands.diskserver;

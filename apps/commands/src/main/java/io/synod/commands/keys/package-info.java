@@ -1,0 +1,7 @@
+/**
+ * {@code synod keys}, which creates the certificates of a cluster and its file of users.
+ *
+ * <p>May use {@code security}, {@code cli}, {@code runtime.config}, Netty and Bouncy Castle. Never
+ * a port or another command.
+ */
+package io.synod.commands.keys;

@@ -1,9 +1,0 @@
-package io.synod.server.cli;
-
-import java.util.concurrent.Callable;
-
-/**
- * A command that another jar adds to the command line. {@code ServiceLoader} finds it. Its class
- * has picocli's annotation {@code @Command} and a public constructor without parameters.
- */
-public interface Tool extends Callable<Integer> {}

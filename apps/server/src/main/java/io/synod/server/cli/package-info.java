@@ -1,7 +1,0 @@
-/**
- * Shared by all commands: tables, the JSON line, progress on a terminal, exit codes. {@code Tool}
- * is the interface with which another jar adds a command.
- *
- * <p>May use {@code security} and {@code quorum}, but no other package of the server.
- */
-package io.synod.server.cli;

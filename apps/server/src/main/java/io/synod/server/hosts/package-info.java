@@ -1,8 +1,0 @@
-/**
- * {@code synod hosts} and {@code synod groups}: show and change hosts and groups while they serve,
- * over the admin port of one host. Only {@code recover} reads the directories of stopped hosts.
- *
- * <p>May use {@code admin.client}, the requests of {@code admin}, and {@code cli}; for a recovery
- * also {@code command}, {@code shards} and the runtime.
- */
-package io.synod.server.hosts;

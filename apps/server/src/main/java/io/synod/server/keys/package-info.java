@@ -1,8 +1,0 @@
-/**
- * {@code synod keys}, which creates the certificates of a cluster and its file of users; and
- * {@code PortSecurity}, the certificate and the users of the Redis port or the admin port.
- *
- * <p>May use {@code security}, {@code cli}, {@code runtime.config}, Netty and Bouncy Castle. Never
- * a port or another command.
- */
-package io.synod.server.keys;

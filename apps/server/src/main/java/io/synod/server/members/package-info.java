@@ -1,8 +1,0 @@
-/**
- * {@code synod members}, {@code leader} and {@code limits}: show and change members, leader and
- * limits while the service runs, over the admin port of one node.
- *
- * <p>May use {@code admin.client} and the requests of {@code admin}, {@code cli}, {@code command}
- * and {@code kv}, and the runtime and the algorithms for their settings and formats.
- */
-package io.synod.server.members;
