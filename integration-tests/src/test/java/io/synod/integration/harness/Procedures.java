@@ -227,14 +227,24 @@ public final class Procedures {
             assertThat(servers.get(other(old), "/leader").path("leader").asText())
             .isEqualTo(old.id().name()));
       }
-      // The leader may suspend or restore a member meanwhile, which leaves the outcome unknown.
-      await().atMost(ChildProcess.TIMEOUT).pollInSameThread().until(
-          () -> servers.at(other(old), "members", "replace", old.id().name(), seat.toString()),
-          result -> !result.text().contains("it is not known whether")).succeeded();
+      requestAddress(seat);
       members.set(members.indexOf(old), seat);
       cluster.assertServes();
     }
     return Optional.empty();
+  }
+
+  /** The moved node may take the lead meanwhile, which leaves the outcome unknown. */
+  private void requestAddress(Seat seat) {
+    NodeId at = other(seat);
+    Result first = servers.at(at, "members", "replace", seat.id().name(), seat.toString());
+    if (!first.text().contains("it is not known whether")) {
+      first.succeeded();
+      return;
+    }
+    await().atMost(ChildProcess.TIMEOUT).pollInSameThread().until(
+        () -> servers.at(at, "members", "replace", seat.id().name(), seat.toString()),
+        again -> again.exit() == 0 || again.text().contains("this would change nothing"));
   }
 
   /** Initial members and members that were added later get their votes in different ways. */

@@ -190,7 +190,7 @@ public final class ReconfigurationCoordinator {
     }
     if (!broadcast.leading()) {
       request.done(new ChangeOutcome.NotLeader(election.leader()));
-    } else if (mustWaitForAutomaticChange(wanted)) {
+    } else if (mustWaitForAutomaticChange(expected, wanted)) {
       request.postponed(AUTOMATIC + doing().orElseThrow());
     } else {
       refusal(expected, wanted).ifPresentOrElse(
@@ -237,9 +237,12 @@ public final class ReconfigurationCoordinator {
         && running.request.kind().compareTo(kind) < 0;
   }
 
-  private boolean mustWaitForAutomaticChange(Configuration wanted) {
+  /** A requester may not know the automatic era before it is active, and could not build on it. */
+  private boolean mustWaitForAutomaticChange(Era expected, Configuration wanted) {
+    boolean overtaken =
+        expected.compareTo(configurations.current()) < 0 && !isDecided(expected, wanted);
     return running != null ? running.request.kind() != ChangeRequest.Kind.REQUESTED
-        : decided.hasAutomatic() && !mayFollow(wanted);
+        : decided.hasAutomatic() && (overtaken || !mayFollow(wanted));
   }
 
   /** Whether the last era may be followed by that configuration now. */

@@ -477,6 +477,16 @@ class ReconfigurationCoordinatorTest {
   }
 
   @Test
+  void aRequestWaitsForAnAutomaticEraThatItsSenderCannotKnow() {
+    Configuration without = LayerHarness.members("n1", "n2");
+    reconfiguration.change(Era.ZERO, without, automatic(ChangeRequest.Kind.SUSPEND));
+    activate(ONE, chosen());
+    harness.advance(20);
+    change(WANTED);
+    assertThat(outcomes).singleElement().isInstanceOf(ChangeOutcome.NotLeader.class);
+  }
+
+  @Test
   void aChangeThatNeedsAuxiliariesInEveryQuorumIsRefused() {
     Configuration oneMain = new Change.SetMembers(List.of(Seat.parse("n1@n1:1"),
         Seat.parse("n2@n2:1=auxiliary"), Seat.parse("n3@n3:1=auxiliary"))).applyTo(THREE);
