@@ -8,6 +8,7 @@ import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the optional artifact {@code synod-admin} adds to the builders. */
@@ -17,6 +18,9 @@ public interface AdminLibrary {
     List<NodeObserver> observersOfNode();
 
     NodeObserver observerOfHost();
+
+    /** What a host tells the others about this port. */
+    Map<String, String> labels();
 
     /** Listens until the node is closed. If that fails, it closes the node. */
     void serve(Node node) throws TransportException;

@@ -1,6 +1,7 @@
 package io.synod.admin.embedded;
 
 import io.synod.admin.AdminServer;
+import io.synod.admin.AnnouncedPorts;
 import io.synod.admin.ServerMetrics;
 import io.synod.admin.http.AdminSettings;
 import io.synod.api.host.Host;
@@ -19,6 +20,7 @@ import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -64,6 +66,12 @@ public final class EmbeddedAdmin implements AdminLibrary {
     @Override
     public NodeObserver observerOfHost() {
       return metrics.hostObserver();
+    }
+
+    @Override
+    public Map<String, String> labels() {
+      return AnnouncedPorts.reachable(config, AdminSettings.LISTEN)
+          .map(at -> Map.of(AnnouncedPorts.ADMIN, at.toString())).orElse(Map.of());
     }
 
     @Override

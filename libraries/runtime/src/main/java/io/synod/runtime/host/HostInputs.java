@@ -9,8 +9,10 @@ import io.synod.runtime.wiring.HostAssembly;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -29,6 +31,13 @@ public record HostInputs(HostAssembly assembly, Function<GroupId, StateMachine> 
     List<Function<GroupId, NodeObserver>> all = new ArrayList<>(observers);
     all.add(group -> observer);
     return new HostInputs(assembly, machines, all, executor, labels, onReplica);
+  }
+
+  /** The same with more labels, unless the application has given their keys a value. */
+  public HostInputs labelled(Map<String, String> more) {
+    SortedMap<String, String> all = new TreeMap<>(more);
+    all.putAll(labels);
+    return new HostInputs(assembly, machines, observers, executor, all, onReplica);
   }
 
   /** Opens the directories of hosts that have run with such inputs. */
