@@ -10,17 +10,21 @@ import io.synod.api.host.GroupStatus.Health;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.ProcessCounts;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.HostedGroups;
+import io.synod.runtime.node.monitor.ProcessResources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +119,9 @@ public class FakeHost implements ServerHost {
 
   @Override
   public NodeResources resources() {
-    return new NodeResources() {};
+    ProcessCounts counts = new ProcessCounts();
+    counts.joined(new ClusterId(1));
+    return new ProcessResources(Path.of(""), 0, Optional::empty, counts);
   }
 
   @Override

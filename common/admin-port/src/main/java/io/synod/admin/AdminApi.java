@@ -63,7 +63,7 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case HOSTS -> with.apply(request -> host().show(HostView::hosts));
       case GROUPS -> with.apply(request -> host().show(new GroupSearch(request)::page));
       case GRID -> with.apply(request -> host().show(new GroupSearch(request)::grid));
-      case MAY_STOP -> with.apply(host()::mayStop);
+      case MAY_STOP -> with.apply(served::mayStop);
       case GROUP -> with.apply(host()::group);
       case CHANGE -> with.apply(host()::change);
       case PLAN -> with.apply(host().plans()::plan);

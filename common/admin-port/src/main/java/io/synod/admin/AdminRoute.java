@@ -12,7 +12,7 @@ import java.util.Optional;
 public enum AdminRoute {
   DASHBOARD("/", "the dashboard, a page that shows the cluster",
       "the dashboard, a page that shows the hosts and the groups"),
-  EVENTS(Scope.NODE, Form.GET, "/events",
+  EVENTS(Scope.PROCESS, Form.GET, "/events",
       "the data of the dashboard, once a second, as server-sent events"),
   STATUS("/status", "the [state of this node](#status)",
       "this `host`, its `problem`, and [how many](#hosts) are well"),
@@ -21,7 +21,9 @@ public enum AdminRoute {
   LIVE("/live", "200 while the node runs, otherwise 503", "200 while the host runs, otherwise 503"),
   READY("/ready", "200 if the node has no `problem`, otherwise 503 with the reason",
       "200 if the host has no `problem`: its replicas have caught up and vote"),
-  MAY_STOP(Scope.HOSTS, Form.GET, "/may-stop",
+  MAY_STOP("/may-stop",
+      "200 if this node, or the member of `?node=n2`, may be stopped now; otherwise 409 with the"
+          + " reason in `error`",
       "200 if this host, or that of `?host=h2`, may be stopped now; otherwise 409 with the `groups`"
           + " that forbid it"),
 

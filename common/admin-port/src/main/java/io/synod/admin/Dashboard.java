@@ -2,16 +2,13 @@ package io.synod.admin;
 
 import io.netty.channel.EventLoop;
 import io.synod.admin.http.EventStream;
-import io.synod.api.membership.DiskState;
-import io.synod.api.membership.MembershipStatus.MemberStatus;
-import io.synod.api.model.NodeId;
+import io.synod.api.node.ProcessCounts;
+import io.synod.api.node.Traffic;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Locale;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -23,56 +20,18 @@ import java.util.function.Supplier;
 final class Dashboard {
   private static final int REMEMBERED = 15 * 60;
 
-  private final Supplier<CompletionStage<ClusterView>> views;
+  private final Supplier<CompletionStage<Moment>> views;
   private final EventStream events;
   private final RecentMeasurements recent;
-  private final Deque<Sample> samples = new ArrayDeque<>();
+  private final ProcessCounts counts;
+  private final Deque<Map<String, Object>> samples = new ArrayDeque<>();
 
-  /**
-   * What the charts need of one moment.
-   *
-   * @param lag how many instances the last member that answers is behind
-   * @param latency the parts of the average latency, in microseconds
-   * @param troubles the members that do not answer ({@code silent}) or have a {@code slow} or
-   *     {@code full} disk
-   */
-  private record Sample(
-      long at, String leader, String ballot, long era, long commands, long waiting, long lag,
-      Map<String, Long> latency, List<String> members, Map<String, String> troubles,
-      String problem) {
-    static Sample of(ClusterView view, Map<String, Long> latency) {
-      return new Sample(
-          System.currentTimeMillis(), view.node().leader().map(NodeId::name).orElse(null),
-          view.node().promised().toString(), view.known().active().number(),
-          view.node().commands(), view.node().pendingCommands(), lag(view), latency,
-          view.known().configuration().ids().stream().map(NodeId::name).toList(), troubles(view),
-          view.health().problem().orElse(null));
-    }
+  /** The {@code sample} is remembered for charts and events; the {@code details} are only sent. */
+  record Moment(Map<String, Object> sample, Map<String, Object> details) {}
 
-    private static Map<String, String> troubles(ClusterView view) {
-      Map<String, String> troubles = new TreeMap<>();
-      for (MemberStatus member : view.known().memberStatuses()) {
-        if (view.known().configuration().member(member.id()).isPresent()) {
-          if (!member.isHeard() && !member.reserve()) {
-            troubles.put(member.id().name(), "silent");
-          } else if (member.disk() != DiskState.GOOD) {
-            troubles.put(member.id().name(), member.disk().name().toLowerCase(Locale.ROOT));
-          }
-        }
-      }
-      return troubles;
-    }
-
-    private static long lag(ClusterView view) {
-      return view.known().memberStatuses().stream()
-          .filter(MemberStatus::isHeard).flatMap(member -> member.decided().stream())
-          .mapToLong(decided -> view.node().decided().minus(decided)).filter(lag -> lag > 0)
-          .max().orElse(0);
-    }
-  }
-
-  Dashboard(
-      Supplier<CompletionStage<ClusterView>> views, EventStream events, RecentMeasurements recent) {
+  Dashboard(Supplier<CompletionStage<Moment>> views, EventStream events, RecentMeasurements recent,
+      ProcessCounts counts) {
+    this.counts = counts;
     this.views = views;
     this.events = events;
     this.recent = recent;
@@ -95,14 +54,19 @@ final class Dashboard {
     });
   }
 
-  private void show(ClusterView view) {
-    Sample sample = Sample.of(view, recent.takeLatency());
+  private void show(Moment view) {
+    Map<String, Object> sample = new LinkedHashMap<>(view.sample());
+    sample.put("at", System.currentTimeMillis());
+    sample.put("latency", recent.takeLatency());
+    sample.put("requests", counts.requests(any -> true));
+    sample.put("failures", counts.requests(Traffic.Answer::isFailure));
     samples.add(sample);
     if (samples.size() > REMEMBERED) {
       samples.remove();
     }
-    events.send("state", Map.of(
-        "sample", sample, "status", view.status(), "members", view.members(),
-        "warnings", recent.warnings()));
+    Map<String, Object> state = new LinkedHashMap<>(view.details());
+    state.put("sample", sample);
+    state.put("warnings", recent.warnings());
+    events.send("state", state);
   }
 }

@@ -10,6 +10,7 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.node.ProcessCounts;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.api.replication.StateComparison;
 import io.synod.runtime.config.NodeConfig;
@@ -41,6 +42,7 @@ final class HostApi implements Served {
   private final RecentOverview recent;
   private final HostBackups backups;
   private final CertificateWatch certificate;
+  private final HostSampler sampler;
   private volatile Executor port;
 
   HostApi(ServerHost host, NodeConfig config, Supplier<Health> ports, ServerMetrics metrics,
@@ -52,12 +54,15 @@ final class HostApi implements Served {
         () -> ports.get().and(new Health(Optional.empty(), certificate.warning()));
     this.recent = new RecentOverview(host::overview, this::onPort, System::nanoTime, overview ->
         new HostView(host.name(), overview, around.get(), host.resources()));
+    this.sampler =
+        new HostSampler(host, ProcessCounts.of(host.resources()), recent, metrics.recent());
     metrics.watch(host, recent, around);
   }
 
   @Override
   public void start(EventStream events) {
     port = events.loop();
+    sampler.start(events);
     CompletableFuture<Void> closed = new CompletableFuture<>();
     events.loop().terminationFuture().addListener(done -> closed.complete(null));
     certificate.followUntil(closed);
@@ -69,7 +74,8 @@ final class HostApi implements Served {
 
   @Override
   public String[] pages() {
-    return new String[] {"hosts.html", "dashboard.css", "hosts.css", "hosts.js", "page.js"};
+    return new String[] {
+        "hosts.html", "dashboard.css", "hosts.css", "hosts.js", "page.js", "history.js"};
   }
 
   @Override
@@ -131,8 +137,9 @@ final class HostApi implements Served {
   }
 
   /** Asks the hosts again, because a script may have stopped another one a moment ago. */
-  CompletionStage<AdminResponse> mayStop(AdminRequest request) {
-    NodeId name = request.optional("host").map(NodeId::of).orElse(host.name());
+  @Override
+  public CompletionStage<AdminResponse> mayStop(AdminRequest request) {
+    NodeId name = Served.toStop(request).orElse(host.name());
     recent.forget();
     return recent.get().thenApply(view -> view.mayStop(name));
   }

@@ -56,15 +56,25 @@ final class HostView {
     fields.put("hosts", overview.hosts().size());
     fields.put("hostsDown", overview.countHosts(host -> !host.live()));
     fields.put("groups", overview.groups().size());
-    for (GroupStatus.Health kind : GroupStatus.Health.values()) {
-      fields.put(label(kind), overview.countGroups(group -> group.health() == kind));
-    }
+    fields.putAll(groupsByHealth());
     fields.put("moving", overview.countGroups(group -> group.info().moving()));
     fields.put("resting", overview.countGroups(GroupStatus::resting));
     fields.put("copies", overview.replicasAt(self));
     fields.put("leading", overview.ledBy(self));
     fields.put("diskFree", diskFree);
     fields.put("certificateEnd", certificateEnd.map(Object::toString).orElse(null));
+    return fields;
+  }
+
+  boolean isWell() {
+    return health.isReady() && all().allMatch(one -> one.health() == GroupStatus.Health.HEALTHY);
+  }
+
+  Map<String, Integer> groupsByHealth() {
+    Map<String, Integer> fields = new LinkedHashMap<>();
+    for (GroupStatus.Health kind : GroupStatus.Health.values()) {
+      fields.put(label(kind), overview.countGroups(group -> group.health() == kind));
+    }
     return fields;
   }
 

@@ -2,16 +2,22 @@ package io.synod.admin;
 
 import static io.synod.admin.Answers.soon;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.admin.http.AdminRequest;
+import io.synod.admin.http.AdminResponse;
 import io.synod.admin.http.EventStream;
+import io.synod.api.membership.DiskState;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.node.ProcessCounts;
 import io.synod.api.node.UpgradeStatus;
 import io.synod.quorum.FailureCases;
+import io.synod.runtime.node.StopAdvisor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,9 +31,13 @@ import java.util.function.Supplier;
 
 /** The answers of a single node. Any thread; the node's threads complete them. */
 record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) implements Served {
+  /** Longer than the node waits for the members, and then for a master. */
+  private static final long STOP_SECONDS = 18;
+
   @Override
   public String[] pages() {
-    return new String[] {"dashboard.html", "dashboard.css", "dashboard.js", "page.js"};
+    return new String[] {
+        "dashboard.html", "dashboard.css", "dashboard.js", "page.js", "history.js"};
   }
 
   @Override
@@ -64,6 +74,26 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
   }
 
   @Override
+  public CompletionStage<AdminResponse> mayStop(AdminRequest request) {
+    Optional<NodeId> named = Served.toStop(request);
+    return soon(node.status()).thenApply(own -> named.orElse(own.node()))
+        .thenCompose(member -> whyNeeded(member).thenApply(reason -> {
+          Map<String, Object> fields = new LinkedHashMap<>();
+          fields.put("node", member.name());
+          fields.put("mayStop", reason.isEmpty());
+          reason.ifPresent(why -> fields.put("error", "do not stop " + member + " now: " + why));
+          return AdminResponse.of(
+              reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.CONFLICT, fields);
+        }));
+  }
+
+  private CompletionStage<Optional<String>> whyNeeded(NodeId member) {
+    return node instanceof StopAdvisor advisor
+        ? Answers.within(STOP_SECONDS, "node", advisor.whyNeeded(member))
+        : CompletableFuture.completedFuture(Optional.of("this node cannot ask the others"));
+  }
+
+  @Override
   public CompletionStage<UpgradeStatus> upgradeStatus() {
     return soon(node.upgradeStatus());
   }
@@ -80,7 +110,8 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
 
   @Override
   public void start(EventStream events) {
-    new Dashboard(this::view, events, recent).start();
+    new Dashboard(() -> view().thenApply(ClusterView::moment), events, recent,
+        ProcessCounts.of(node.resources())).start();
   }
 
   /** What the dashboard shows, as the answers to {@code /status} and {@code /members} show it. */
@@ -148,8 +179,13 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
       Map<String, Object> fields = MembersJson.member(member);
       fields.put("leader", status.leader().filter(member.id()::equals).isPresent());
       fields.put("votes", membership.votes(member.id()));
-      fields.putAll(MembersJson.setup(membership.memberStatuses().stream()
-          .filter(each -> each.id().equals(member.id())).findFirst().flatMap(MemberStatus::setup)));
+      Optional<MemberStatus> said = membership.memberStatuses().stream()
+          .filter(each -> each.id().equals(member.id())).findFirst();
+      fields.put("heard", said.filter(MemberStatus::isHeard).isPresent());
+      fields.put("reserve", said.filter(MemberStatus::reserve).isPresent());
+      fields.put("disk",
+          said.map(MemberStatus::disk).orElse(DiskState.GOOD).name().toLowerCase(Locale.ROOT));
+      fields.putAll(MembersJson.setup(said.flatMap(MemberStatus::setup)));
       members.add(fields);
     });
     return members;

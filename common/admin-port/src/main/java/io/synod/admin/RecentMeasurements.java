@@ -1,5 +1,7 @@
 package io.synod.admin;
 
+import io.synod.api.host.GroupId;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,6 +21,7 @@ final class RecentMeasurements implements NodeObserver {
   private CommandTimes total = CommandTimes.ZERO;
   private long commands;
   private long warned;
+  private long leaderChanges;
 
   /** A warning in the log of the node; {@code at} is the wall clock in milliseconds. */
   record Warning(long number, long at, String text) {}
@@ -51,6 +54,35 @@ final class RecentMeasurements implements NodeObserver {
     if (warnings.size() > WARNINGS) {
       warnings.remove();
     }
+  }
+
+  @Override
+  public synchronized void leaderChanged(NodeId leader, LeaderChange reason) {
+    leaderChanges += reason == LeaderChange.FIRST ? 0 : 1;
+  }
+
+  synchronized long leaderChanges() {
+    return leaderChanges;
+  }
+
+  /** For a replica in a host, whose warnings must name its group. */
+  NodeObserver of(GroupId group) {
+    return new NodeObserver() {
+      @Override
+      public void command(CommandTimes times) {
+        RecentMeasurements.this.command(times);
+      }
+
+      @Override
+      public void leaderChanged(NodeId leader, LeaderChange reason) {
+        RecentMeasurements.this.leaderChanged(leader, reason);
+      }
+
+      @Override
+      public void warned(String line) {
+        RecentMeasurements.this.warned(group.name() + ": " + line);
+      }
+    };
   }
 
   /** The last warnings, oldest first. */

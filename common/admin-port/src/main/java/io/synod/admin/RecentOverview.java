@@ -1,6 +1,7 @@
 package io.synod.admin;
 
 import io.synod.api.host.Overview;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
  */
 final class RecentOverview {
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SHOWN_NANOS = 3 * KEPT_NANOS;
+  private static final long FOLLOW_NANOS = 10 * KEPT_NANOS;
 
   private final Supplier<CompletionStage<Overview>> source;
   private final Executor port;
@@ -40,6 +43,23 @@ final class RecentOverview {
           .toCompletableFuture();
     }
     return last;
+  }
+
+  /** The last view, without asking; empty if nobody has asked lately. */
+  synchronized Optional<HostView> ifRecent() {
+    return lastView().filter(view -> clock.getAsLong() - answeredAt < SHOWN_NANOS);
+  }
+
+  /** Asks now and then while something is wrong, so that the end of that gets known. */
+  synchronized void followTrouble(boolean hostIsDown) {
+    boolean due = last == null || clock.getAsLong() - answeredAt >= FOLLOW_NANOS;
+    if (due && (hostIsDown || lastView().filter(view -> !view.isWell()).isPresent())) {
+      get();
+    }
+  }
+
+  private Optional<HostView> lastView() {
+    return Optional.ofNullable(last).map(view -> view.exceptionally(failure -> null).getNow(null));
   }
 
   /** After a change, which the next answer must show. */

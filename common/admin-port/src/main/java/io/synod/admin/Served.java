@@ -3,6 +3,7 @@ package io.synod.admin;
 import io.synod.admin.http.AdminRequest;
 import io.synod.admin.http.AdminResponse;
 import io.synod.admin.http.EventStream;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.UpgradeStatus;
@@ -37,6 +38,14 @@ sealed interface Served permits NodeApi, HostApi {
   CompletionStage<UpgradeStatus> upgradeStatus();
 
   CompletionStage<UpgradeStatus> finalizeUpgrade();
+
+  /** Says whether this process, or the one that the request names, may be stopped now. */
+  CompletionStage<AdminResponse> mayStop(AdminRequest request);
+
+  /** Either parameter works everywhere: to ignore one would answer for another process. */
+  static Optional<NodeId> toStop(AdminRequest request) {
+    return request.optional("node").or(() -> request.optional("host")).map(NodeId::of);
+  }
 
   /** The replica that the request concerns. */
   CompletionStage<Node> replica(AdminRequest request);

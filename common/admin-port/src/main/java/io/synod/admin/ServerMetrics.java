@@ -8,6 +8,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.admin.http.AdminResponse;
+import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
@@ -51,6 +52,11 @@ public final class ServerMetrics implements AutoCloseable {
   /** Receives the node's measurements for the dashboard. */
   public NodeObserver dashboard() {
     return recent;
+  }
+
+  /** The same for the replica of that group at a host. */
+  public NodeObserver dashboardOf(GroupId group) {
+    return recent.of(group);
   }
 
   /** What the dashboard shows of the measurements. */

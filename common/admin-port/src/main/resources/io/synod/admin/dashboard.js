@@ -1,19 +1,16 @@
-/* global Page */
+/* global Page, Recent */
 /* The dashboard of a cluster, as one of its nodes sees it. */
 (() => {
   'use strict';
 
-  const MINUTES = 15;
   const BEHIND = 1000;
-  const LOG = 200;
 
   const {byId, make, shape, send} = Page;
-  const samples = [];
+  const {samples, place, level, note} = Recent;
   const leaders = [];
   let last = null;
   let known = '';
   let heard = 0;
-  let warned = 0;
 
   const seconds = millis => millis < 120000 ? Math.round(millis / 1000) + ' s'
     : Math.round(millis / 60000) + ' min';
@@ -105,55 +102,9 @@
     return card;
   }));
 
-  /** The charts show what this node remembers, at least one minute. */
-  const duration = () => Math.max(60000, samples[samples.length - 1].at - samples[0].at);
-
-  const place = at => Page.place(at, samples[samples.length - 1].at, duration());
-
-  const whole = number => Math.round(number).toLocaleString('en');
-
-  const chart = (id, points, format) =>
-    Page.chart(byId(id), points, duration(), format || whole);
-
-  const PARTS = {queue: 'waits for the node', batch: 'waits for its batch', disk: 'disk',
-    network: 'other nodes', apply: 'state machine'};
-
-  const millis = micros => (micros / 1000).toFixed(micros < 10000 ? 2 : 0) + ' ms';
-
-  const total = sample => Object.values(sample.latency).reduce((sum, part) => sum + part, 0);
-
-  /** The latency of the last second in which a command was measured. */
-  const showLatency = () => {
-    const measured = samples.filter(sample => total(sample) > 0);
-    chart('latencies', measured.map(sample => ({at: sample.at, value: total(sample)})),
-      millis);
-    const last = measured[measured.length - 1];
-    const fresh = last && last.at > samples[samples.length - 1].at - 10000;
-    byId('latency').textContent = fresh ? millis(total(last)) : 'no commands';
-    byId('parts').replaceChildren(...!fresh ? [] : Object.entries(PARTS).map(([part, name]) => {
-      const text = make('span', `${name} ${millis(last.latency[part])}`);
-      const bar = make('i', '');
-      bar.style.width = Math.round(60 * last.latency[part] / total(last)) + 'px';
-      text.prepend(bar);
-      return text;
-    }));
-  };
-
   const showCharts = () => {
-    showLatency();
-    chart('lags', samples.map(sample => ({at: sample.at, value: sample.lag})));
-    const rates = samples.slice(1).map((sample, i) => ({at: sample.at, value: Math.max(0,
-      1000 * (sample.commands - samples[i].commands) / Math.max(1, sample.at - samples[i].at))}));
-    chart('rates', rates);
-    chart('waits', samples.map(sample => ({at: sample.at, value: sample.waiting})));
+    level('lags', sample => sample.lag);
     const now = samples[samples.length - 1];
-    byId('rate').textContent = rates.length === 0 ? ''
-      : whole(rates[rates.length - 1].value);
-    byId('waiting').textContent = now.waiting.toLocaleString('en');
-    byId('lag').textContent = now.lag.toLocaleString('en');
-    document.querySelectorAll('.begin').forEach(begin => {
-      begin.textContent = Math.round(duration() / 60000) + ' min ago';
-    });
     byId('leader').textContent = now.leader ? now.leader + ', ballot ' + now.ballot : 'none';
     const bars = [];
     samples.forEach((sample, i) => {
@@ -179,55 +130,14 @@
     }));
   };
 
-  /** Adds a line to what has happened, newest first. */
-  const note = (at, text, kind) => {
-    const item = make('li', '', kind);
-    item.dataset.at = at;
-    item.append(make('time', new Date(at).toLocaleTimeString()), text);
-    const older = Array.from(byId('events').children).find(each => each.dataset.at <= at);
-    byId('events').insertBefore(item, older || null);
-    while (byId('events').childElementCount > LOG) {
-      byId('events').lastChild.remove();
-    }
-  };
-
-  /** How each trouble of a member begins and ends. */
-  const TROUBLES = {silent: [' does not answer', ' answers again'],
-    slow: [': its disk is slow', ': its disk is fast again'],
-    full: [': its disk is full', ': its disk has free space again']};
-
   /** Compares two samples, and reports what is different. */
   const compare = (before, now) => {
-    if (!before) {
-      return;
-    }
     if (now.leader !== before.leader || now.leader && now.ballot !== before.ballot) {
       note(now.at, now.leader ? `${now.leader} leads with ballot ${now.ballot}` : 'no node leads',
         now.leader ? '' : 'bad');
     }
     if (now.era !== before.era) {
       note(now.at, `era ${now.era} is active: ${now.members.join(', ')}`);
-    }
-    const timeless = text => text && text.replace(/\d+ s/g, '');
-    if (timeless(now.problem) !== timeless(before.problem)) {
-      note(now.at, now.problem || 'the problem is over', now.problem ? 'bad' : '');
-    }
-    now.members.filter(id => now.troubles[id] !== before.troubles[id]).forEach(id => {
-      const [begins, ends] = TROUBLES[now.troubles[id] || before.troubles[id]];
-      note(now.at, id + (now.troubles[id] ? begins : ends), now.troubles[id] ? 'bad' : '');
-    });
-  };
-
-  const noteWarnings = warnings => warnings.filter(each => each.number > warned).forEach(each => {
-    warned = each.number;
-    note(each.at, 'log: ' + each.text, 'warn');
-  });
-
-  const take = sample => {
-    compare(samples[samples.length - 1], sample);
-    samples.push(sample);
-    while (samples[0].at < sample.at - MINUTES * 60000) {
-      samples.shift();
     }
   };
 
@@ -322,18 +232,8 @@
     attempt(byId('kind').value === 'leader' ? transfer : plan);
   });
 
-  const events = new EventSource('/events');
-  events.addEventListener('history', event => {
-    samples.length = 0;
-    byId('events').replaceChildren();
-    warned = 0;
-    JSON.parse(event.data).samples.forEach(take);
-  });
-  events.addEventListener('state', event => {
+  Recent.follow(compare, state => {
     heard = Date.now();
-    const state = JSON.parse(event.data);
-    take(state.sample);
-    noteWarnings(state.warnings);
     show(state);
   });
   setInterval(() => {

@@ -1,4 +1,4 @@
-/* global Page */
+/* global Page, Recent */
 /* The dashboard of hosts and groups, as one of the hosts sees them. */
 (() => {
   'use strict';
@@ -207,6 +207,24 @@
     }
   };
 
+  /** Compares two samples, and reports what is different. */
+  const compare = (before, now) => {
+    const note = (text, kind) => Recent.note(now.at, text, kind);
+    now.members.filter(name => !before.members.includes(name)).forEach(name => note(name + ' is a host'));
+    before.members.filter(name => !now.members.includes(name)).forEach(name => note(name + ' was removed'));
+    if (now.leaderChanges > before.leaderChanges) {
+      note(count(now.leaderChanges - before.leaderChanges, 'new leader', 'new leaders') + ' in the groups of this host');
+    }
+    [STATES.d, STATES.u].forEach(({name, kind}) => {
+      const groups = now.groups?.[name] ?? 0;
+      if (groups !== (before.groups?.[name] ?? 0)) {
+        note((groups > 0 ? count(groups, 'group is ', 'groups are ') : 'no group is ') + name, groups > 0 ? kind : '');
+      }
+    });
+  };
+
+  Recent.follow(compare,
+    () => Recent.level('unwell', ({groups}) => groups && groups.degraded + groups.unavailable));
   byId('grid').addEventListener('mousemove', event => {
     const place = {offsetX: event.offsetX, offsetY: event.offsetY};
     clearTimeout(pointTimer);

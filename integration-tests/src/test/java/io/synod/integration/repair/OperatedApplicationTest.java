@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
 import io.synod.api.node.ClusterAccess;
+import io.synod.api.node.Node;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.TransportException;
+import io.synod.client.SynodClient;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -172,6 +175,54 @@ public class OperatedApplicationTest {
       stopped.forceNewCluster("third", directory.resolve("third")).forEach(inJava::set);
     }
     assertThat(pay(kept(inJava.start()), 2)).isEqualTo(45);
+  }
+
+  private void awaitMetrics(String... patterns) {
+    for (String pattern : patterns) {
+      await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(page("/metrics").lines()
+          .filter(line -> !line.contains("_seconds"))).anyMatch(line -> line.matches(pattern)));
+    }
+  }
+
+  private SynodClient client() {
+    return kept(SynodClient.builder("old").node("127.0.0.1:" + ports.get(0)).build());
+  }
+
+  @Test
+  void aNodeTellsWhatIsWrongAndCountsFailures() throws Exception {
+    final Node second = kept(builder(file("old", 1, 3)).start());
+    final Node third = kept(builder(file("old", 2, 3)).start());
+    Node node = kept(builder(file("old", 0, 3)).start());
+    SynodClient client = client();
+    pay(node, 1);
+    pay(client, 1);
+    awaitMetrics("synod_requests_total.*local.. [1-9].*", "synod_requests_total.*client.. [1-9].*",
+        "synod_connections.*client.. 1.0");
+    synod(0, "members", "may-stop", "n1", "--server", admin(0), "--wait", 30);
+    assertThat(page("/may-stop?node=n9")).contains("no member is named n9");
+    await().until(() -> synod(0, "status", "--server", admin(1)).startsWith("OK: "));
+
+    third.kill();
+    assertThat(synod(1, "members", "may-stop", "n1", "--server", admin(0))).contains("do not stop");
+    await().until(() -> synod(0, "status", "--server", admin(0)).startsWith("WARNING: n2 does"));
+
+    second.kill();
+    node.submit(new byte[1]);
+    client.submit(new byte[1]);
+    awaitMetrics("synod_request_errors_total.kind=.un.*local.. [1-9].*",
+        "synod_request_errors_total.kind=.un.*client.. [1-9].*", "synod_problem 1.0");
+    assertThat(synod(0, "status", "--server", admin(0))).startsWith("PROBLEM: ");
+  }
+
+  @Test
+  void aHostAnnouncesItsPortAndCountsRequests() throws Exception {
+    Host host = host("old");
+    host.create(GroupSpec.named("till").copies(1)).toCompletableFuture().join();
+    pay(client().group("till"), 1);
+
+    assertThat(host.hosts().get(0).labels()).containsEntry("admin", admin(0));
+    awaitMetrics("synod_requests_total.*client.. [1-9].*", "synod_log_decided [1-9].*",
+        "synod_connections.*client.. [1-9].0");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.BaseUnits;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
@@ -15,6 +16,7 @@ import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.node.ProcessCounts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -69,6 +71,14 @@ public final class HostMetrics implements NodeObserver {
     HealthGauges.register(registry, () -> recent().map(now -> now.overview().health())
         .orElse(Health.failing("the host does not answer")).and(surroundings.get()),
         () -> recent().map(any -> resources));
+    ProcessCounts counts = ProcessCounts.of(resources);
+    TrafficMeters.register(registry, counts);
+    Gauge.builder("synod.log.decided", () -> counts.sum(ProcessCounts.Sum.DECIDED))
+        .description("instances that the replicas have learned since this host started")
+        .register(registry);
+    Gauge.builder("synod.snapshot.progress", () -> counts.sum(ProcessCounts.Sum.SNAPSHOT_BYTES))
+        .description("bytes that the running snapshots have written").baseUnit(BaseUnits.BYTES)
+        .register(registry);
     new OpenWorkGauges(registry, () -> recent().flatMap(HostReading::work)).register();
   }
 
@@ -141,6 +151,7 @@ public final class HostMetrics implements NodeObserver {
   private synchronized void show(Optional<HostReading> reading) {
     shown = reading;
     refresh.renewed();
+    replicas.showCluster(ProcessCounts.of(host.resources()).hostsId());
     lags.register(reading.stream().<MultiGauge.Row<?>>flatMap(now -> now.overview().hosts().stream()
         .filter(peer -> !peer.name().equals(now.self()))
         .map(peer -> MultiGauge.Row.of(Tags.of("peer", peer.name().name()), now.lag(peer))))

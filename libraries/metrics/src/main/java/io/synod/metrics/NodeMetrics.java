@@ -5,12 +5,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.node.ProcessCounts;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -47,6 +50,7 @@ public final class NodeMetrics implements NodeObserver {
   private final Map<NodeId, Timer> trips = new ConcurrentHashMap<>();
   private final Map<NodeId, Gauge> lags = new ConcurrentHashMap<>();
   private final Refresh refresh = new Refresh(this::update, TIMEOUT_MILLIS);
+  private final AtomicBoolean showsCluster = new AtomicBoolean();
   private volatile double snapshotBytes;
   private volatile Node node;
   private volatile ReplicaReading state;
@@ -121,6 +125,7 @@ public final class NodeMetrics implements NodeObserver {
     NodeResources resources = started.resources();
     HealthGauges.register(
         registry, () -> health().and(surroundings.get()), () -> recent().map(any -> resources));
+    TrafficMeters.register(registry, ProcessCounts.of(resources));
     new OpenWorkGauges(registry, () -> recent().flatMap(ReplicaReading::work)).register();
     update();
   }
@@ -162,9 +167,18 @@ public final class NodeMetrics implements NodeObserver {
   private void show(ReplicaReading reading) {
     state = reading;
     refresh.renewed();
+    showCluster(reading.node().clusterId());
     reading.members().memberStatuses().stream().map(MemberStatus::id)
         .filter(id -> !id.equals(reading.node().node()))
         .forEach(id -> lags.computeIfAbsent(id, this::lag));
+  }
+
+  /** Lets alerts tell clusters apart. A process learns its id once, perhaps after its start. */
+  void showCluster(ClusterId id) {
+    if (id.isKnown() && showsCluster.compareAndSet(false, true)) {
+      Gauge.builder("synod.cluster.member", () -> 1).tag("cluster_id", id.toString())
+          .description("always 1; the label names the cluster").register(registry);
+    }
   }
 
   private Gauge lag(NodeId id) {

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.synod.api.model.InstanceId;
 import io.synod.api.node.Node;
+import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.runtime.Synod;
@@ -80,6 +82,22 @@ class NodeMetricsTest {
 
   private double changes(String id, String reason) {
     return registries.get(id).get("synod.leader.changes").tag("reason", reason).counter().count();
+  }
+
+  @Test
+  void aLocalCallCountsOnceAndTheEndOfAWaitNever() {
+    String id = leader();
+    Node node = nodes.get(id);
+    var waiting = node.read(ReadMode.STALE, InstanceId.FIRST.plus(1_000_000), new byte[0]);
+    node.submit(new byte[1]).toCompletableFuture().join();
+    node.kill();
+    waiting.toCompletableFuture().join();
+    node.submit(new byte[1]).toCompletableFuture().join();
+
+    assertThat(registries.get(id).get("synod.requests").tag("via", "local").functionCounter()
+        .count()).isEqualTo(2);
+    assertThat(registries.get(id).get("synod.request.errors")
+        .tags("via", "local", "kind", "unavailable").functionCounter().count()).isOne();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.synod.runtime;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
@@ -10,6 +11,7 @@ import io.synod.runtime.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What the optional artifact {@code synod-admin} adds to the builders. */
 public interface AdminLibrary {
@@ -17,7 +19,7 @@ public interface AdminLibrary {
   interface Port {
     List<NodeObserver> observersOfNode();
 
-    NodeObserver observerOfHost();
+    List<Function<GroupId, NodeObserver>> observersOfHost();
 
     /** What a host tells the others about this port. */
     Map<String, String> labels();

@@ -163,7 +163,7 @@ public final class HostBuilder {
     HostInputs inputs = inputs("start()");
     Optional<AdminLibrary.Port> admin = InstalledAdmin.portOf(inputs.assembly().config());
     Host host = HostProcess.start(
-        admin.map(port -> inputs.observedBy(port.observerOfHost()).labelled(port.labels()))
+        admin.map(port -> inputs.observedBy(port.observersOfHost()).labelled(port.labels()))
             .orElse(inputs));
     if (admin.isPresent()) {
       admin.get().serve(host);

@@ -400,6 +400,11 @@ public final class NodeCore implements MessageHandler {
     return members;
   }
 
+  /** Passes why that member should not be stopped now, or nothing if it may, within seconds. */
+  public void whyNeeded(NodeId member, Consumer<Optional<String>> then) {
+    new StopCheck(this, peers, member, then).run();
+  }
+
   /** The leadership as the application sees it. */
   public Tenure tenure() {
     return tenure;

@@ -68,6 +68,11 @@ public final class MasterInspection {
     List<NodeId> asked = wanted.authority().equals(Optional.of(Authority.MASTER))
         ? before.ids().stream().filter(wanted::mayLead).toList()
         : List.of(election.leader().orElse(context.self()));
+    askAll(asked, registered, then);
+  }
+
+  /** Passes the reasons why some of these nodes cannot use the master, within seconds. */
+  public void askAll(List<NodeId> asked, Ballot registered, Consumer<List<String>> then) {
     Map<NodeId, String> troubles = new TreeMap<>();
     asked.forEach(id -> troubles.put(id, "no answer; is it running?"));
     long number = context.random().nextLong();

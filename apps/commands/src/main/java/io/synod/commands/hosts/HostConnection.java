@@ -2,7 +2,6 @@ package io.synod.commands.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.synod.api.model.NodeId;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.JsonLine;
 import io.synod.commands.cli.JsonOption;
@@ -70,8 +69,8 @@ final class HostConnection {
     return client().get(request(path, parameters), SHOW);
   }
 
-  JsonNode mayStop(NodeId host) {
-    return client().ask(request("/may-stop", "host", host), SHOW);
+  boolean printsJson() {
+    return json.isSet();
   }
 
   JsonNode plan(ObjectNode change) {

@@ -13,6 +13,7 @@ import io.synod.commands.cli.Table;
 import io.synod.commands.cli.Watch;
 import io.synod.commands.client.AdminClient;
 import io.synod.commands.client.AdminConnection;
+import io.synod.commands.client.StopQuestion;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -59,7 +61,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   public Integer call() {
     throw CommandFailedException.usage(
         "members needs a subcommand: list, add, remove, replace, set, quorum, mode, variant, plan,"
-            + " cancel or force; see synod members --help");
+            + " may-stop, cancel or force; see synod members --help");
   }
 
   @Command(name = "list", sortOptions = false, mixinStandardHelpOptions = true,
@@ -83,6 +85,15 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
     } else {
       MembersReport.print(members, out());
     }
+  }
+
+  @Command(name = "may-stop", sortOptions = false, mixinStandardHelpOptions = true,
+      description = {"Says whether a member may be stopped now, or why the others need it.",
+        "The exit status is 0 only if it may."},
+      footer = {"", "Example: synod members may-stop n2 --server 127.0.0.1:8371 --wait 600"})
+  int mayStop(@Parameters(paramLabel = "ID", description = "the id of the member") String id,
+      @Mixin StopQuestion question) {
+    return question.ask(id, this::client, json, out());
   }
 
   @Command(name = "cancel", sortOptions = false, mixinStandardHelpOptions = true,

@@ -9,6 +9,7 @@ import io.synod.commands.cli.UpgradeText;
 import io.synod.commands.cli.Watch;
 import io.synod.commands.client.AdminClient;
 import io.synod.commands.client.AdminConnection;
+import io.synod.security.PlainText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod status}: shows the state of a node. */
 @Command(name = "status", sortOptions = false, mixinStandardHelpOptions = true,
-    description = {"Shows a node's role, leader, ballot, era, log positions, disk use and queue.",
+    description = {"Shows what is wrong, then a node's leader, era, log positions and disk use.",
       "At a host it shows how many hosts and groups work."},
     footer = {"", "Example: synod status --server 127.0.0.1:8371 --watch"})
 public final class StatusCommand implements Callable<Integer> {
@@ -53,6 +54,8 @@ public final class StatusCommand implements Callable<Integer> {
       out.flush();
       return;
     }
+    StatusFindings.of(status).forEach(line -> out.println(PlainText.line(line)));
+    out.println();
     Table fields = new Table("field", "value");
     for (Map.Entry<String, JsonNode> field : status.properties()) {
       if (!field.getValue().isArray()) {

@@ -83,7 +83,7 @@ public final class RunningServer implements AutoCloseable {
     NodeConfig config = ConfigurationLoader.resolve(file, overrides);
     ServerMetrics metrics = new ServerMetrics();
     HostBuilder builder = hostOf(config, file, overrides)
-        .observer(metrics.hostObserver())
+        .observer(metrics.hostObserver()).observers(metrics::dashboardOf)
         .observers(group -> new CommandTraces(GlobalOpenTelemetry.get()));
     HostLabels.of(config).forEach(builder::label);
     ServerHost host = (ServerHost) builder.start();

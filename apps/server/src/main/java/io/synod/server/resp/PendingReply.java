@@ -1,6 +1,7 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import io.synod.api.node.Traffic;
 import io.synod.server.kv.Reply;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class PendingReply {
   private Optional<ServiceState> service = Optional.empty();
   private UnaryOperator<ByteBuffer> reader = UnaryOperator.identity();
   private ByteBuffer reply;
+  private Traffic.Answer kind = Traffic.Answer.UNKNOWN;
   private long held;
   private long extraSeconds;
 
@@ -76,6 +78,10 @@ final class PendingReply {
     return TimeUnit.SECONDS.toNanos(extraSeconds);
   }
 
+  Traffic.Answer kind() {
+    return kind;
+  }
+
   boolean isAnswered() {
     return reply != null;
   }
@@ -98,6 +104,7 @@ final class PendingReply {
   void complete(ByteBuffer answer) {
     if (reply == null) {
       ByteBuffer shown = reader.apply(answer);
+      kind = ReplyKinds.of(shown);
       reply = resp3 ? Resp3Converter.convert(shown) : shown;
     }
   }

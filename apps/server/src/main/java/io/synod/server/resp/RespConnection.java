@@ -9,6 +9,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.synod.admin.http.PortSecurity;
+import io.synod.api.node.Traffic;
 import io.synod.security.SafeLog;
 import io.synod.server.kv.Reply;
 import io.synod.transport.pipeline.TlsDetector;
@@ -38,6 +39,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private final RespConfig config;
   private final PortMemory memory;
+  private final Traffic traffic;
   private final RespParser parser;
   private final ShardSenders senders;
   private final RespSession session;
@@ -60,6 +62,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   RespConnection(RespServer server, SharedWrites writes) {
     config = server.config();
     memory = server.memory();
+    traffic = server.traffic();
     parser = new RespParser(config.maxRequest());
     senders = new ShardSenders(this, server, writes);
     session = new RespSession(this, senders, server);
@@ -76,6 +79,8 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     closing = true;
     senders.close();
     session.close();
+    // A client with a short time-out hangs up before it gets an error.
+    slots.forEach(reply -> traffic.count(reply.kind()));
     slots.forEach(this::releaseReply);
     slots.clear();
     releaseInput();
@@ -180,6 +185,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       }
       if (reply.writeTo(out, WRITTEN_AT_ONCE - out.readableBytes())) {
         slots.remove();
+        traffic.count(reply.kind());
         releaseReply(reply);
       }
       if (out.readableBytes() == WRITTEN_AT_ONCE) {

@@ -16,6 +16,9 @@ import io.netty.util.concurrent.EventExecutor;
 import io.synod.admin.http.PortSecurity;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.node.NodeResources;
+import io.synod.api.node.ProcessCounts;
+import io.synod.api.node.Traffic;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
@@ -70,22 +73,27 @@ public final class RespServer implements AutoCloseable {
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
   private final PortSecurity security;
+  private final Traffic traffic;
   private Channel listening;
   /** Whether other machines can reach the port. */
   private volatile boolean exposed;
 
   /** Serves this node, with the limits of {@link io.synod.server.ServerSettings}. */
   public RespServer(Node node, Settings settings) {
-    this(new WholeKeyspace(node), new PortSecurity(Optional.of(node), settings), settings);
+    this(new WholeKeyspace(node), new PortSecurity(Optional.of(node), settings), settings,
+        node.resources());
   }
 
   /** Serves the shards of this host with the protocol of Redis Cluster. */
   public RespServer(ServerHost host, ShardKeeper keeper, Settings settings) {
     this(new ShardedKeyspace(host, new Shards(settings.get(ServerSettings.KV_SHARDS)), keeper),
-        new PortSecurity(host, settings), settings);
+        new PortSecurity(host, settings), settings, host.resources());
   }
 
-  private RespServer(Keyspace keyspace, PortSecurity security, Settings settings) {
+  private RespServer(
+      Keyspace keyspace, PortSecurity security, Settings settings, NodeResources process) {
+    this.traffic = ProcessCounts.of(process).insteadOfLocalCalls(ProcessCounts.Via.REDIS);
+    traffic.connectionsFrom(open::get);
     this.keyspace = keyspace;
     this.config = RespConfig.of(settings);
     this.memory = new PortMemory(config.maxMemory());
@@ -140,6 +148,7 @@ public final class RespServer implements AutoCloseable {
     security.secure(channel);
     if (open.incrementAndGet() > config.maxConnections()) {
       open.decrementAndGet();
+      traffic.count(Traffic.Answer.OVERLOADED);
       channel.writeAndFlush(Unpooled.wrappedBuffer(
               Reply.error("ERR max number of clients reached (synod.resp.max-connections)")))
           .addListener(ChannelFutureListener.CLOSE);
@@ -184,6 +193,10 @@ public final class RespServer implements AutoCloseable {
 
   RespConfig config() {
     return config;
+  }
+
+  Traffic traffic() {
+    return traffic;
   }
 
   PortMemory memory() {

@@ -210,7 +210,8 @@ class HostAdminServerTest {
   void commandsForTheOtherKindOfServerSayWhatToUse() throws IOException {
     assertThat(run(port.address(), "members list")).startsWith("1").contains("'synod groups'");
     assertThat(run(port.address(), "snapshot")).startsWith("1").contains("--group");
-    assertThat(run(port.address(), "status")).startsWith("0").contains("'synod hosts list'");
+    assertThat(run(port.address(), "status")).startsWith("0")
+        .containsPattern("^0\\W*(OK|WARNING|PROBLEM): ").contains("'synod hosts list'");
     try (FakeNode node = new FakeNode(); ServerMetrics metrics = new ServerMetrics();
         AdminServer admin = new AdminServer(node, metrics, Settings.DEFAULTS)) {
       String server = "127.0.0.1:" + admin.start(new PeerAddress("127.0.0.1", 0));

@@ -73,6 +73,7 @@ class HostDashboardTest {
         new Class<?>[] {ServerHost.class},
         (self, method, arguments) -> switch (method.getName()) {
           case "name" -> host(0);
+          case "hosts" -> overview.hosts();
           case "resources" -> new NodeResources() {};
           case "upgradeStatus" -> CompletableFuture.completedFuture(
               new UpgradeStatus(Feature.HIGHEST_LEVEL, Feature.HIGHEST_LEVEL, List.of()));
@@ -104,6 +105,9 @@ class HostDashboardTest {
       shows(browser, "#groups tr", MARKUP);
       assertThat(browser.evaluate("document.getElementById('grid').clientHeight < 400"))
           .isEqualTo("true");
+      shows(browser, "#events", "1 group is unavailable");
+      shows(browser, "figure:has(#unwell) b", "49");
+      shows(browser, "figure:has(#failures) b", "0");
       browser.type("#search", "-999");
       shows(browser, "#shown", "1 to 10 of 10");
       browser.click("#grid");

@@ -4,6 +4,7 @@ import io.synod.api.effect.EventLog;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Refusal.Kind;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Traffic;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.transport.ClientReceiver;
@@ -54,8 +55,10 @@ public final class ClientGateway implements ClientReceiver {
     }
   }
 
-  private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  /** Where the gateway says what happens. */
+  public record Reports(EventLog log, Traffic traffic) {}
 
+  private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final NodeId self;
   private final String cluster;
@@ -65,6 +68,7 @@ public final class ClientGateway implements ClientReceiver {
   private final ClientGuide guide;
   private final LongSupplier nanos;
   private final EventLog log;
+  private final Traffic traffic;
   private final Map<ClientLink, ConnectedClient> clients = new ConcurrentHashMap<>();
   private final List<ConnectedClient> receivers = new ArrayList<>();
   /** The number of reads and new sessions that wait for an answer. */
@@ -78,9 +82,10 @@ public final class ClientGateway implements ClientReceiver {
 
   public ClientGateway(
       NodeId self, String cluster, LoopQueue loop, ReplicatedStateMachine machine, Limits limits,
-      ClientGuide guide, LongSupplier nanos, EventLog log) {
+      ClientGuide guide, LongSupplier nanos, Reports reports) {
     this.nanos = nanos;
-    this.log = log;
+    this.log = reports.log();
+    this.traffic = reports.traffic();
     this.countedNanos = nanos.getAsLong() - COUNT_NANOS;
     this.self = self;
     this.cluster = cluster;
@@ -105,11 +110,23 @@ public final class ClientGateway implements ClientReceiver {
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
     if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
       taken(from, message, weight);
+      count(message, Traffic.Answer.OVERLOADED);
       client.send(refusal(message, Kind.OVERLOADED, fits ? "too many bytes of requests wait at "
           + self
           : "this client has sent more than " + limits.requestsOfOne() + " bytes that wait at "
               + self));
     }
+  }
+
+  private void count(ClientMessage request, Traffic.Answer answer) {
+    if (CountedReplies.isCounted(request)) {
+      traffic.count(answer);
+    }
+  }
+
+  /** The number of connected clients. May be called on any thread. */
+  public int connections() {
+    return clients.size();
   }
 
   /** The message no longer waits for the loop. */
@@ -145,6 +162,9 @@ public final class ClientGateway implements ClientReceiver {
   /** Sends nothing more to this client. Its sessions continue at another node, or expire. */
   private void forget(ConnectedClient gone) {
     gone.close();
+    // A client that gets no answer turns to another node, and is never sent an error.
+    gone.sessions().values().stream().filter(SessionReplies::isUnanswered)
+        .forEach(left -> traffic.count(Traffic.Answer.UNKNOWN));
     gone.sessions().forEach(machine::detach);
     gone.sessions().clear();
   }
@@ -188,14 +208,15 @@ public final class ClientGateway implements ClientReceiver {
     }
     Optional<String> outside = guide.refusal();
     if (outside.isPresent()) {
-      reply(client, refusal(message, Kind.UNAVAILABLE, outside.get()));
+      count(message, Traffic.Answer.REDIRECTED);
+      send(client, refusal(message, Kind.UNAVAILABLE, outside.get()));
     } else if (message instanceof ClientMessage.Submit submit) {
       submit(client, submit);
     } else if (message instanceof ClientMessage.Query query) {
       read(client, query);
     } else if (message instanceof ClientMessage.ReadLog read) {
       machine.readLog(cluster, read.after(), read.maxBytes(), new LogReading(
-          read.request(), guide, () -> hasRoomFor(client), answer -> reply(client, answer)));
+          read.request(), guide, () -> hasRoomFor(client), answer -> send(client, answer)));
     } else if (message instanceof ClientMessage.OpenSession open) {
       openSession(client, open);
     } else if (message instanceof ClientMessage.Ping ping) {
@@ -334,7 +355,10 @@ public final class ClientGateway implements ClientReceiver {
     public void accept(ReadOutcome outcome) {
       waiting--;
       client.addRequested(-query.size());
-      reply(client, answer(query, outcome));
+      if (!Traffic.isEndOfWait(query.mode(), query.minIndex(), outcome)) {
+        traffic.count(Traffic.Answer.of(outcome));
+      }
+      send(client, answer(query, outcome));
     }
   }
 
@@ -389,6 +413,11 @@ public final class ClientGateway implements ClientReceiver {
   }
 
   private void reply(ConnectedClient client, ClientMessage message) {
+    CountedReplies.count(message, traffic);
+    send(client, message);
+  }
+
+  private void send(ConnectedClient client, ClientMessage message) {
     if (client.isOpen()) {
       if (client.reply(message)) {
         receivers.add(client);

@@ -16,6 +16,7 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
   private final int count;
   private final Consumer<ClientMessage> client;
   private boolean complete;
+  private boolean refused;
 
   /** For {@code count} commands from the sequence {@code first} on. */
   SessionReplies(NodeId self, long session, long first, int count, Consumer<ClientMessage> client) {
@@ -31,6 +32,10 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
     return complete;
   }
 
+  boolean isUnanswered() {
+    return !complete && !refused;
+  }
+
   @Override
   public void answered(long sequence, Outcome outcome) {
     complete |= sequence - first >= count - 1;
@@ -39,6 +44,7 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
 
   @Override
   public void refused(long sequence, boolean overloaded) {
+    refused = true;
     client.accept(overloaded
         ? new Refusal(Kind.OVERLOADED, session, sequence, "too many commands wait at " + self)
         : new Refusal(Kind.UNAVAILABLE, session, sequence, self + " reaches no leader"));

@@ -2,6 +2,7 @@ package io.synod.serving.host;
 
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Refusal;
+import io.synod.api.node.Traffic;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.ReaderWatch;
@@ -48,6 +49,7 @@ final class ClientChannels {
     } else if (message instanceof ClientMessage.Ping ping) {
       send(answer(ping));
     } else if (isRequest(message)) {
+      host.traffic().count(Traffic.Answer.INVALID);
       send(ClientGateway.refusal(message, Refusal.Kind.UNAVAILABLE, host.self() + " is a host of"
           + " many groups, and no single node: name a group with SynodClient.group(name), which"
           + " may need a later release of the client"));
@@ -77,6 +79,7 @@ final class ClientChannels {
 
   private void open(GroupChannel channel) {
     if (opening.get() >= host.limits().channelsOfOne()) {
+      host.traffic().count(Traffic.Answer.OVERLOADED);
       channel.end("this client opens too many groups at once");
       return;
     }

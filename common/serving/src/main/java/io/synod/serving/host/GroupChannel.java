@@ -2,6 +2,7 @@ package io.synod.serving.host;
 
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.ChannelState;
+import io.synod.api.node.Traffic;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.SharedLink;
 import java.util.ArrayList;
@@ -47,8 +48,10 @@ final class GroupChannel implements SharedLink {
       replica = here.replica();
       tellHosts(true);
     } else if (found instanceof GroupFinder.NotHere other) {
+      host.traffic().count(Traffic.Answer.REDIRECTED);
       end(other.reason());
     } else if (forget()) {
+      host.traffic().count(Traffic.Answer.INVALID);
       connection.send(new ChannelState(number, ChannelState.Kind.NO_GROUP, 0, List.of(),
           ((GroupFinder.NoGroup) found).reason()));
     }
@@ -78,6 +81,7 @@ final class GroupChannel implements SharedLink {
     if (request instanceof ClientMessage.Ping || host.hasRoomForRequest(request.size())) {
       to.clients().onClientMessage(this, request);
     } else {
+      host.traffic().count(Traffic.Answer.OVERLOADED);
       send(ClientGateway.refusal(request, ClientMessage.Refusal.Kind.OVERLOADED,
           "too many bytes of requests wait at " + host.self()));
     }

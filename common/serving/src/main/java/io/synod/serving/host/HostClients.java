@@ -3,6 +3,7 @@ package io.synod.serving.host;
 import io.synod.api.effect.EventLog;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Traffic;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.serving.LoopQueue;
@@ -32,6 +33,7 @@ public final class HostClients implements ClientReceiver {
   private final Limits limits;
   private final LongSupplier nanos;
   private final EventLog log;
+  private final Traffic traffic;
   private final Map<ClientLink, ClientChannels> connections = new ConcurrentHashMap<>();
   private final AtomicLong requested = new AtomicLong();
   /** An upper bound of the bytes of answers that wait; corrected from time to time. */
@@ -47,8 +49,10 @@ public final class HostClients implements ClientReceiver {
     }
   }
 
-  public HostClients(
-      NodeId self, GroupFinder finder, Limits limits, LongSupplier nanos, EventLog log) {
+  public HostClients(NodeId self, GroupFinder finder, Limits limits, LongSupplier nanos,
+      EventLog log, Traffic traffic) {
+    this.traffic = traffic;
+    traffic.connectionsFrom(connections::size);
     this.nanos = nanos;
     this.log = log;
     this.countedNanos = nanos.getAsLong() - COUNT_NANOS;
@@ -79,6 +83,10 @@ public final class HostClients implements ClientReceiver {
 
   NodeId self() {
     return self;
+  }
+
+  Traffic traffic() {
+    return traffic;
   }
 
   EventLog log() {

@@ -9,6 +9,7 @@ import io.synod.api.message.ClientMessage.ChannelState;
 import io.synod.api.message.ClientMessage.InChannel;
 import io.synod.api.message.ClientMessage.OpenChannel;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Traffic;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.host.directory.GroupEntry;
@@ -32,7 +33,7 @@ class HostClientsTest {
         questions.add(new CompletableFuture<>());
         return questions.get(questions.size() - 1);
       }, true, millis -> task -> {}), new HostClients.Limits(1_000, 2, 100), () -> 0,
-      EventLog.NONE);
+      EventLog.NONE, new Traffic());
   private final Client client = new Client();
 
   /** Takes requests, and answers none. */

@@ -4,6 +4,7 @@ import io.synod.admin.AdminServer;
 import io.synod.admin.AnnouncedPorts;
 import io.synod.admin.ServerMetrics;
 import io.synod.admin.http.AdminSettings;
+import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -64,8 +66,8 @@ public final class EmbeddedAdmin implements AdminLibrary {
     }
 
     @Override
-    public NodeObserver observerOfHost() {
-      return metrics.hostObserver();
+    public List<Function<GroupId, NodeObserver>> observersOfHost() {
+      return List.of(group -> metrics.hostObserver(), metrics::dashboardOf);
     }
 
     @Override

@@ -26,10 +26,10 @@ import java.util.function.Function;
 public record HostInputs(HostAssembly assembly, Function<GroupId, StateMachine> machines,
     List<Function<GroupId, NodeObserver>> observers, Optional<Executor> executor,
     SortedMap<String, String> labels, BiConsumer<GroupId, Node> onReplica) {
-  /** The same with one more observer for all replicas. */
-  public HostInputs observedBy(NodeObserver observer) {
+  /** The same with more observers. */
+  public HostInputs observedBy(List<Function<GroupId, NodeObserver>> more) {
     List<Function<GroupId, NodeObserver>> all = new ArrayList<>(observers);
-    all.add(group -> observer);
+    all.addAll(more);
     return new HostInputs(assembly, machines, all, executor, labels, onReplica);
   }
 

@@ -11,6 +11,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.ProcessCounts;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.StorageException;
@@ -255,6 +256,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   public void joined(ClusterId cluster) {
     label.set(cluster);
     client.joined(cluster);
+    parts.counts().joined(cluster);
   }
 
   @Override
@@ -270,7 +272,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   NodeResources resources() {
     return new ProcessResources(
-        config.data(), parts.budget().disk().reserve(), parts.certificate()::end);
+        config.data(), parts.budget().disk().reserve(), parts.certificate()::end, parts.counts());
   }
 
   @Override
@@ -388,7 +390,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
         millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run));
     return new HostClients(config.node(), finder,
         HostClients.Limits.of(parts.queueBytes() / 2, Runtime.getRuntime().maxMemory()),
-        System::nanoTime, new NodeLog(SafeLog.of("io.synod.host"), config.node()));
+        System::nanoTime, new NodeLog(SafeLog.of("io.synod.host"), config.node()),
+        parts.counts().via(ProcessCounts.Via.CLIENT));
   }
 
   AllGroups groups() {

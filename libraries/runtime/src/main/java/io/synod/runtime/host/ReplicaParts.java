@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.node.ClusterAccess;
+import io.synod.api.node.ProcessCounts;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
@@ -63,6 +64,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final ThreadLocal<KryoCodec> codecs;
   private final SecureRandom random = new SecureRandom();
   private final HeapWatch heap = MachineSpace.heapWatch();
+  private final ProcessCounts counts = new ProcessCounts();
   private final HostBudget budget;
   /** When the last review of the budget has ended; empty while one runs. */
   private volatile OptionalLong reviewed = OptionalLong.of(System.nanoTime() - REVIEW_NANOS);
@@ -124,6 +126,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     return random;
   }
 
+  /** Of all replicas but that of the master. */
+  ProcessCounts counts() {
+    return counts;
+  }
+
   HeapWatch heap() {
     return heap;
   }
@@ -173,8 +180,9 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   }
 
   @Override
-  public Commons commons(NodeBudget own) {
-    return new Commons(codecs::get, random, unused -> new Lane(background), own, heap);
+  public Commons commons(ReplicaPlan plan, NodeBudget own) {
+    return new Commons(codecs::get, random, unused -> new Lane(background), own, heap,
+        plan.group().isMaster() ? new ProcessCounts() : counts);
   }
 
   @Override

@@ -37,6 +37,7 @@ import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.monitor.ReplicaShare;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
@@ -77,6 +78,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private Shutdown shutdown;
+  private ReplicaShare share;
   private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
@@ -107,7 +109,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     HostBudget budget();
 
-    Commons commons(NodeBudget budget);
+    Commons commons(ReplicaPlan plan, NodeBudget budget);
 
     /** The bytes that the replica has in the journal; may block. */
     long journalBytes(ReplicaPlan plan);
@@ -183,7 +185,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       throw new StorageException("its variant cannot be used at this host: " + e.getMessage());
     }
     NodeConfig config = composition.config();
-    measurements = parts.measurements(plan);
+    Commons commons = parts.commons(plan, budget.ofNode());
+    share = new ReplicaShare(commons.counts());
+    measurements = parts.measurements(plan).alsoFor(share);
     replica.watch(measurements::received);
     if (plan.beginsWithBackup()) {
       restore(composition, network);
@@ -192,7 +196,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
     LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
-        measurements, threads, parts.certificate(), parts.commons(budget.ofNode()));
+        measurements, threads, parts.certificate(), commons);
     shutdown = new Shutdown(toString(), threads, node.resources());
     Runnable replayed = budget.replay(parts.journalBytes(plan));
     try {
@@ -202,6 +206,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     }
     replica.started(node.core(), config.modules().get(Slot.ELECTION),
         config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
+    share.follow(node.core());
     turn = node.turn(replica);
     NodeHandle handle = node.handle(shutdown,
         () -> GroupBackup.fits(config) ? replica.variant() : "",
@@ -238,6 +243,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     budget.leave();
     if (shutdown != null) {
       shutdown.ended(failure);
+      share.leave();
     } else {
       failure.ifPresent(cause -> LOG.error("[{}] cannot start: {}", this, cause.toString(), cause));
     }
@@ -260,6 +266,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   @Override
   public void end() throws StorageException {
     turn.end();
+    share.update();
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
+import io.synod.api.node.ProcessCounts;
+import io.synod.api.node.Traffic;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.DurableRecord;
@@ -144,6 +146,7 @@ final class LogNode implements NodeKind<Node> {
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
     notifier = new NodeNotifier(layers.configurations(), core, threads.callbacks(), threads.loop());
+    Traffic traffic = counts().via(ProcessCounts.Via.CLIENT);
     clients = new ClientGateway(config.node(), config.cluster(), threads.loop(), core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
@@ -151,7 +154,15 @@ final class LogNode implements NodeKind<Node> {
             notifier::isMember),
         new ClientGuide(config.node(), layers.configurations(), core.report()::status,
             config.get(RuntimeSettings.ADVERTISE_MEMBERS), System::nanoTime),
-        System::nanoTime, new NodeLog(SafeLog.of(ClientGateway.class), config.node()));
+        System::nanoTime, new ClientGateway.Reports(
+            new NodeLog(SafeLog.of(ClientGateway.class), config.node()), traffic));
+    if (!threads.shared()) {
+      traffic.connectionsFrom(clients::connections);
+    }
+  }
+
+  private ProcessCounts counts() {
+    return environment.commons().counts();
   }
 
   private void fromPassive(NodeId from, Message message) {
@@ -297,9 +308,9 @@ final class LogNode implements NodeKind<Node> {
   /** {@code variant} is for {@link BackupHeader#variant}; {@code group} is given in hosts. */
   NodeHandle handle(Shutdown shutdown, Supplier<String> variant, Optional<ClusterAccess> group) {
     NodeHandle node = new NodeHandle(
-        new ProcessResources(config.data(), disk().reserve(), certificate::end), group,
+        new ProcessResources(config.data(), disk().reserve(), certificate::end, counts()), group,
         core, new MachineAccess(requests, core.machine(), core.report()::outage,
-            core.replication()::freesSpace, measurements),
+            core.replication()::freesSpace, measurements, counts()),
         shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), config));

@@ -6,6 +6,7 @@ import io.synod.api.host.ReplicaName;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
+import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -53,7 +54,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Passes the calls of the embedding program to the loop of a node. */
-final class NodeHandle implements Node, PortOwner {
+final class NodeHandle implements Node, PortOwner, StopAdvisor {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final String TOO_MANY = "too many requests wait for this node";
 
@@ -129,14 +130,14 @@ final class NodeHandle implements Node, PortOwner {
   private CompletionStage<Outcome> add(byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
     Optional<Outcome> refusal = requests.refusalOfCommand(command.length);
     if (refusal.isPresent()) {
-      return CompletableFuture.completedFuture(refusal.get());
+      return CompletableFuture.completedFuture(machine.counted(refusal.get()));
     }
     SubmitRequest request = new SubmitRequest(machine, command.clone(), way);
     machine.measurements().submitted(request);
     if (!loop.offerQuietly(request, requests.queueBytes())) {
       machine.measurements().dropped(request);
       return CompletableFuture.completedFuture(
-          new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, TOO_MANY));
+          machine.counted(new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, TOO_MANY)));
     }
     return request.stage;
   }
@@ -147,11 +148,11 @@ final class NodeHandle implements Node, PortOwner {
     Objects.requireNonNull(minIndex, "minIndex");
     Optional<ReadOutcome> refusal = requests.refusalOfQuery(query.length);
     if (refusal.isPresent()) {
-      return CompletableFuture.completedFuture(refusal.get());
+      return CompletableFuture.completedFuture(machine.counted(refusal.get()));
     }
     ReadRequest request = new ReadRequest(machine, mode, minIndex, query.clone());
     return loop.offer(request, requests.queueBytes()) ? request.stage
-        : CompletableFuture.completedFuture(new ReadOutcome.Unavailable(TOO_MANY));
+        : CompletableFuture.completedFuture(machine.counted(new ReadOutcome.Unavailable(TOO_MANY)));
   }
 
   @Override
@@ -195,6 +196,20 @@ final class NodeHandle implements Node, PortOwner {
   @Override
   public Membership membership() {
     return membership;
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> whyNeeded(NodeId member) {
+    return ask(query -> {
+      List<NodeId> known = core.members().status().memberStatuses().stream()
+          .map(MembershipStatus.MemberStatus::id).toList();
+      if (known.contains(member)) {
+        core.whyNeeded(member, query::answer);
+      } else {
+        query.refuse(
+            new IllegalArgumentException("no member is named " + member + "; there are " + known));
+      }
+    });
   }
 
   @Override

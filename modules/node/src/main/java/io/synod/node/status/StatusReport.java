@@ -103,6 +103,16 @@ public final class StatusReport {
     return policy.problem().or(diagnosis::recentWarning);
   }
 
+  /** As {@link NodeStatus#commands}, without the cost of a status. */
+  public long commands() {
+    return machine.commands();
+  }
+
+  /** The same for {@link NodeStatus#pendingCommands}. */
+  public long waiting() {
+    return machine.waiting();
+  }
+
   /** The current state of the node. */
   public NodeStatus status() {
     Optional<Problem> problem = problemAfter(checks());

@@ -1,5 +1,6 @@
 package io.synod.runtime.node.io;
 
+import io.synod.api.node.ProcessCounts;
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.MachineSpace;
@@ -17,12 +18,13 @@ import java.util.random.RandomGenerator;
  * @param background makes an executor of that name, which runs one task after the other
  */
 public record Commons(Supplier<KryoCodec> codecs, RandomGenerator random,
-    Function<String, ExecutorService> background, NodeBudget budget, HeapWatch heap) {
+    Function<String, ExecutorService> background, NodeBudget budget, HeapWatch heap,
+    ProcessCounts counts) {
 
   /** For a single node. */
   public static Commons alone() {
     return new Commons(oneCodec(), new SecureRandom(), SnapshotThread::ownThread,
-        NodeBudget.alone(), MachineSpace.heapWatch());
+        NodeBudget.alone(), MachineSpace.heapWatch(), new ProcessCounts());
   }
 
   static Supplier<KryoCodec> oneCodec() {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Measures a node for its {@link NodeObserver}s. It follows one command at a time, so that the
@@ -52,6 +53,12 @@ public final class Measurements {
     int size = isOn() ? instances : 0;
     voted = new AtomicLongArray(size);
     forced = new AtomicLongArray(size);
+  }
+
+  /** New measurements with one more observer, unless nothing is measured. */
+  public Measurements alsoFor(NodeObserver more) {
+    return !isOn() ? this : new Measurements(
+        Stream.concat(observers.stream(), Stream.of(more)).toList(), voted.length());
   }
 
   public boolean isOn() {

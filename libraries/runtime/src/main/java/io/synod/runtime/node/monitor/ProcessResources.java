@@ -1,6 +1,7 @@
 package io.synod.runtime.node.monitor;
 
 import io.synod.api.node.NodeResources;
+import io.synod.api.node.ProcessCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,19 +14,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Measures the directory of a node, which need not exist. Any thread. */
-public final class ProcessResources implements NodeResources {
+public final class ProcessResources implements NodeResources, ProcessCounts.Source {
+  private final ProcessCounts counts;
   private final Path directory;
   private final long reserve;
   private final Supplier<Optional<Instant>> certificateEnd;
 
   /** For the node with this directory. */
   public ProcessResources(Path directory, Supplier<Optional<Instant>> certificateEnd) {
-    this(directory, 0, certificateEnd);
+    this(directory, 0, certificateEnd, new ProcessCounts());
   }
 
   /** The same for one that rejects writes when fewer bytes are free than {@code reserve}. */
-  public ProcessResources(
-      Path directory, long reserve, Supplier<Optional<Instant>> certificateEnd) {
+  public ProcessResources(Path directory, long reserve, Supplier<Optional<Instant>> certificateEnd,
+      ProcessCounts counts) {
+    this.counts = counts;
     this.reserve = reserve;
     this.directory = directory;
     this.certificateEnd = certificateEnd;
@@ -57,6 +60,11 @@ public final class ProcessResources implements NodeResources {
   @Override
   public Optional<Instant> certificateEnd() {
     return certificateEnd.get();
+  }
+
+  @Override
+  public ProcessCounts counts() {
+    return counts;
   }
 
   private boolean isKept() {

@@ -1,5 +1,9 @@
 package io.synod.runtime.node.request;
 
+import io.synod.api.node.ProcessCounts;
+import io.synod.api.node.Traffic;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.runtime.node.monitor.Measurements;
 import java.util.Optional;
@@ -15,4 +19,16 @@ import java.util.function.Supplier;
  */
 public record MachineAccess(
     RequestContext requests, ReplicatedStateMachine machine, Supplier<Optional<String>> outage,
-    Predicate<byte[]> freesSpace, Measurements measurements) {}
+    Predicate<byte[]> freesSpace, Measurements measurements, ProcessCounts counts) {
+  /** Counts the answer to a local call, and returns it. Any thread. */
+  public Outcome counted(Outcome outcome) {
+    counts.countLocal(Traffic.Answer.of(outcome));
+    return outcome;
+  }
+
+  /** The same for a read. */
+  public ReadOutcome counted(ReadOutcome outcome) {
+    counts.countLocal(Traffic.Answer.of(outcome));
+    return outcome;
+  }
+}

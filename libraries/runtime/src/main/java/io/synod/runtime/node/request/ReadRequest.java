@@ -1,6 +1,7 @@
 package io.synod.runtime.node.request;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.node.Traffic;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
@@ -24,6 +25,11 @@ public final class ReadRequest extends ReadingRequest<ReadOutcome>
   @Override
   public int weight() {
     return BASE_WEIGHT + query.length;
+  }
+
+  @Override
+  ReadOutcome counted(MachineAccess counter, ReadOutcome outcome) {
+    return Traffic.isEndOfWait(mode, minIndex, outcome) ? outcome : counter.counted(outcome);
   }
 
   @Override

@@ -17,6 +17,11 @@ abstract class ReadingRequest<T> extends Request {
 
   abstract void ask(ReplicatedStateMachine machine);
 
+  /** Returns the outcome. */
+  T counted(MachineAccess counter, T outcome) {
+    return outcome;
+  }
+
   @Override
   public final void run() {
     access.requests().waiting().add(this);
@@ -29,16 +34,16 @@ abstract class ReadingRequest<T> extends Request {
 
   public final void accept(T outcome) {
     access.requests().waiting().remove(this);
-    access.requests().completions().add(stage, outcome);
+    access.requests().completions().add(stage, counted(access, outcome));
   }
 
   @Override
   final void giveUp() {
-    access.requests().completions().add(stage, stopped);
+    access.requests().completions().add(stage, counted(access, stopped));
   }
 
   @Override
   public final void abandoned() {
-    access.requests().completeLate(stage, stopped);
+    access.requests().completeLate(stage, counted(access, stopped));
   }
 }

@@ -49,17 +49,17 @@ public final class SubmitRequest extends Request implements Consumer<Outcome> {
   public void accept(Outcome outcome) {
     access.measurements().answered(this, outcome);
     access.requests().waiting().remove(this);
-    access.requests().completions().add(stage, outcome);
+    access.requests().completions().add(stage, access.counted(outcome));
   }
 
   @Override
   void giveUp() {
-    access.requests().completions().add(stage, new Outcome.Indeterminate(
-        "the node stopped before the command's outcome was known"));
+    access.requests().completions().add(stage, access.counted(new Outcome.Indeterminate(
+        "the node stopped before the command's outcome was known")));
   }
 
   @Override
   public void abandoned() {
-    access.requests().completeLate(stage, RequestContext.CLOSED);
+    access.requests().completeLate(stage, access.counted(RequestContext.CLOSED));
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.node.Traffic;
 import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.Request;
@@ -31,7 +32,7 @@ final class HostGateway {
         millis -> task -> world.simulator.after(millis * EventSimulator.MILLI, task));
     long bytes = GatewayLoop.drawBytes(world.simulator.stream("clients of " + host.name()));
     this.clients = new HostClients(host.name(), finder, HostClients.Limits.of(bytes, HEAP),
-        host.clock()::nanos, line -> world.log(() -> host.name() + ": " + line));
+        host.clock()::nanos, line -> world.log(() -> host.name() + ": " + line), new Traffic());
     this.port = new ClientPort(clients);
   }
 

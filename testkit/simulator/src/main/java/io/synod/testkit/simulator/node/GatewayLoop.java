@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.node;
 
+import io.synod.api.node.Traffic;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.ReplicatedStateMachine;
@@ -37,7 +38,7 @@ public final class GatewayLoop implements LoopQueue {
     ClientGuide guide = new ClientGuide(context.self(), replica.layers().configurations(),
         replica.core().report()::status, random.nextBoolean(), context.clock()::nanos);
     return new ClientGateway(context.self(), "simulated", new GatewayLoop(turns), machine, limits,
-        guide, context.clock()::nanos, context.log());
+        guide, context.clock()::nanos, new ClientGateway.Reports(context.log(), new Traffic()));
   }
 
   /** The heap for waiting requests, and again for answers: sometimes only enough for a few. */

@@ -1,0 +1,128 @@
+package io.synod.node;
+
+import io.synod.api.membership.DiskState;
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Ballot;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.node.peers.Peers;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.reconfig.rules.Tolerance;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether the service would go on without one member. Only members that answer after the
+ * question count, because a script may have stopped one a moment ago, and an idle auxiliary is
+ * otherwise taken on trust. For one question; loop thread only.
+ */
+final class StopCheck {
+  private static final long GIVE_UP_NANOS = MemberStatus.SILENT.toNanos();
+
+  private final NodeCore core;
+  private final Peers peers;
+  private final NodeContext context;
+  private final NodeId leaving;
+  private final Consumer<Optional<String>> then;
+  /** Reports that arrive earlier may have been on their way before the question. */
+  private final long begin;
+  private final InstanceId decided;
+
+  StopCheck(NodeCore core, Peers peers, NodeId leaving, Consumer<Optional<String>> then) {
+    this.core = core;
+    this.peers = peers;
+    this.context = core.layers().context();
+    this.leaving = leaving;
+    this.then = then;
+    this.begin = context.clock().nanos() + Durations.REPORT;
+    this.decided = core.layers().broadcast().decided();
+  }
+
+  void run() {
+    MembershipStatus members = core.members().status();
+    Optional<String> doubt = doubt(members);
+    if (doubt.isPresent()) {
+      then.accept(doubt);
+      return;
+    }
+    Configuration active = members.configuration();
+    Tolerance tolerance = core.members().coordinator().rules().tolerance(active);
+    Map<NodeId, String> unfit = new TreeMap<>();
+    members.memberStatuses().stream()
+        .filter(other -> tolerance.members().contains(other.id()) && !other.id().equals(leaving))
+        .forEach(other -> flaw(active, other).ifPresent(flaw -> unfit.put(other.id(), flaw)));
+    Set<NodeId> failed = new TreeSet<>(unfit.keySet());
+    failed.add(leaving);
+    if (tolerance.survives(failed)) {
+      checkMaster(active, failed);
+    } else if (!tolerance.survives(Collections.singleton(leaving))) {
+      then.accept(Optional.of(whyIndispensable(active)));
+    } else if (context.clock().nanos() - begin >= GIVE_UP_NANOS) {
+      then.accept(Optional.of("the others cannot go on without it, because " + unfit.entrySet()
+          .stream().map(each -> each.getKey() + " " + each.getValue())
+          .collect(Collectors.joining(", and ")) + ". Wait for them, or repair them first"));
+    } else {
+      unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
+      TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
+    }
+  }
+
+  /** Why this node cannot tell. */
+  private Optional<String> doubt(MembershipStatus members) {
+    Configuration active = members.configuration();
+    if (!active.learners().contains(context.self())) {
+      return Optional.of(context.self() + " does not follow the log, and so cannot tell: ask one"
+          + " of " + active.learners());
+    } else if (members.pending().isPresent() || members.change().isPresent()) {
+      return Optional.of("the members are changing: wait until that is complete");
+    }
+    return core.report().status().problem().map(problem ->
+        context.self() + " is not ready, and so cannot tell; another member may: " + problem);
+  }
+
+  private Optional<String> flaw(Configuration active, MemberStatus member) {
+    NodeId id = member.id();
+    if (!peers.detector().hasReportedSince(id, context.clock().nanos() - begin)) {
+      return Optional.of("does not answer");
+    } else if (!Tolerance.isAvailable(active, member)
+        || active.member(id).filter(core.members()::isWithoutVote).isPresent()) {
+      return Optional.of("has no vote");
+    } else if (member.disk() == DiskState.FULL) {
+      return Optional.of("has a full disk");
+    }
+    boolean behind = active.learners().contains(id)
+        && member.decided().orElse(InstanceId.NONE).before(decided);
+    return behind ? Optional.of("has not caught up") : Optional.empty();
+  }
+
+  private static String whyIndispensable(Configuration active) {
+    List<NodeId> suspended = active.ids().stream().filter(id -> Suspension.of(active, id)).toList();
+    return suspended.isEmpty()
+        ? "the cluster cannot go on without it, even if all others work; see 'synod status'"
+        : "the cluster needs it while " + suspended + " cannot vote: start them, and wait";
+  }
+
+  /** With a master, each new leader and each suspension needs it. */
+  private void checkMaster(Configuration active, Set<NodeId> failed) {
+    if (core.layers().configurations().decidedByLog(active)) {
+      then.accept(Optional.empty());
+      return;
+    }
+    core.members().coordinator().inspection().askAll(
+        active.ids().stream().filter(id -> active.mayLead(id) && !failed.contains(id)).toList(),
+        Ballot.BOTTOM, troubles -> then.accept(troubles.stream().findFirst()
+            .map(trouble -> "a failover needs the configuration master, but " + trouble)));
+  }
+}
