@@ -3,6 +3,29 @@
 groups:
   - name: synod
     rules:
+      # One series for each process, with the id of its cluster, so that no cluster hides the fault of another.
+      # A process that is down keeps its id. One that has never told it has only the labels of its target.
+      - record: synod:member
+        expr: synod_cluster_member
+          or ignoring (cluster_id) (synod:member{cluster_id!=""} and on (job, cluster, namespace, instance) up == 0)
+          or ignoring (cluster_id) group without () (synod_leader_known)
+      # The first part also finds a cluster whose targets have vanished, and the second one that was never seen.
+      - alert: SynodClusterDown
+        expr: group by (job, cluster, namespace, cluster_id) (last_over_time(synod:member{cluster_id!=""}[15m]))
+            unless group by (job, cluster, namespace, cluster_id) (synod_cluster_member)
+          or on (job, cluster, namespace) max by (job, cluster, namespace) (up{job="synod"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "no node or host of the cluster {{ or $labels.cluster $labels.cluster_id }} answers"
+      # The errors of one failover have left the window before the alert fires.
+      - alert: SynodClientsFailing
+        expr: sum without (kind) (rate(synod_request_errors_total{kind=~"unavailable|overloaded|unknown"}[3m]))
+          / rate(synod_requests_total[3m]) > 0.05
+        for: 4m
+        labels: {severity: critical}
+        annotations:
+          summary: "clients are failing: {{ $value | humanizePercentage }} of the requests at {{ $labels.instance }}"
       - alert: SynodNodeDown
         expr: up{job="synod"} == 0
         for: 1m
@@ -10,7 +33,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
       - alert: SynodNoLeader
-        expr: max by (job) (synod_leader_known) == 0
+        expr: max by (job, cluster, namespace, cluster_id) (synod_leader_known
+          * ignoring (cluster_id) group_right () synod:member) == 0
         for: 15s
         labels: {severity: critical}
         annotations:
@@ -29,37 +53,40 @@ groups:
           summary: "{{ $labels.instance }} has a warning: see /status"
       # Every host reports on all groups. With min and max, one host that is cut off raises no alert.
       - alert: SynodGroupsUnavailable
-        expr: min by (job) (synod_groups{health="unavailable"}) > 0
+        expr: min by (job, cluster, namespace, cluster_id) (synod_groups{health="unavailable"}
+          * ignoring (cluster_id, health) group_right () synod:member) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} groups cannot execute commands: see 'synod groups list'"
       - alert: SynodGroupsDegraded
-        expr: min by (job) (synod_groups{health="degraded"}) > 0
+        expr: min by (job, cluster, namespace, cluster_id) (synod_groups{health="degraded"}
+          * ignoring (cluster_id, health) group_right () synod:member) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} groups lack a replica: see 'synod groups list'"
       - alert: SynodNoMaster
-        expr: max by (job) (synod_master_available) == 0
+        expr: max by (job, cluster, namespace, cluster_id) (synod_master_available
+          * ignoring (cluster_id) group_right () synod:member) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "the placement service is unavailable: no group is changed or repaired"
       # A host adds up its replicas, and each of them may see three.
       - alert: SynodLeaderChanges
-        expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3 * max by (instance) (synod_host_copies > 0 or synod_leading * 0 + 1)
+        expr: sum without (reason) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3 * (synod_host_copies > 0 or synod_leading * 0 + 1)
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has seen {{ $value }} new leaders in 15 minutes"
       - alert: SynodMemberBehind
-        expr: synod_peer_lag > 10000 and on (instance) synod_leading == 1
+        expr: synod_peer_lag > 10000 and ignoring (peer) synod_leading == 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.peer }} is {{ $value }} log entries behind"
       - alert: SynodSlowDisk
-        expr: histogram_quantile(0.99, sum by (le, instance) (rate(synod_journal_force_seconds_bucket[5m]))) > 0.2
+        expr: histogram_quantile(0.99, rate(synod_journal_force_seconds_bucket[5m])) > 0.2
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Examples;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,8 @@ class AlertRulesTest {
   /** By alert: the pattern of some series, and their start and step. */
   private static final Map<String, Map<String, String>> FAULTS = Map.of(
       "SynodWarning", Map.of("synod_warning", "1+0"),
+      "SynodClientsFailing", Map.of("synod_requests_total.*redis.*", "0+100",
+          "synod_request_errors_total.*unknown.*redis.*", "0+10"),
       "SynodLeaderChanges", Map.of("synod_leader_changes_total.*silent.*", "0+2"),
       "SynodMemberBehind", Map.of("synod_peer_lag.*", "20000+0"),
       "SynodSlowDisk", Map.of("synod_journal_force_seconds_bucket.le=.[1-9+][^E]*", "9999+100"),
@@ -64,12 +68,15 @@ class AlertRulesTest {
         }
       }, AlertRulesTest::isWellAndMeasured);
       expect(well, Map.of(), ".*");
+      expectNoEmptyPanel(well);
+      expectBeside(well, well, true, "SynodClusterDown");
       FAULTS.forEach((alert, fault) -> expect(well, fault, ".*", alert));
 
       cluster.kill((leader + 1) % 3, (leader + 2) % 3);
       String alone = await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.metrics(leader),
           page -> page.contains("synod_problem 1.0"));
       expect(alone, Map.of(), withoutQuorum.replace(' ', '|'), withoutQuorum.split(" "));
+      expectBeside(well, alone, false, withoutQuorum.split(" "));
     }
     new ObjectMapper().writeValue(directory.resolve("cases.json").toFile(), Map.of("tests", cases,
         "rule_files", List.of(Examples.root() + "/apps/packaging/prometheus-alerts.yml")));
@@ -79,6 +86,8 @@ class AlertRulesTest {
   private static boolean isWellAndMeasured(String page) {
     return Stream.of("synod_problem 0.0", "synod_warning 0.0", "synod_leading 1.0",
         "synod_journal_force_seconds_count [1-9].*", "synod_command_stage_seconds_count.* [1-9].*",
+        "synod_cluster_member.*", "synod_log_decided [1-9].*", "synod_peer_round_trip.*",
+        "synod_requests_total.via=.redis.. [1-9].*", "synod_requests_total.via=.local.. 0.0",
         "synod_disk_reserve_bytes [1-9].*", "synod_peer_lag.peer=.n[123].. [0-9].*")
         .allMatch(wanted -> page.lines().anyMatch(line -> line.matches(wanted)))
         && page.lines().noneMatch(line -> line.matches("synod_groups.health=.[du].* [1-9].*"));
@@ -86,14 +95,43 @@ class AlertRulesTest {
 
   /** Of the alerts that match {@code among}, exactly these fire. */
   private void expect(String page, Map<String, String> fault, String among, String... alerts) {
-    cases.add(Map.of("interval", "1m",
-        "input_series", page.lines().filter(line -> !line.startsWith("#") && !line.isBlank())
-            .map(line -> series(line, fault)).toList(),
+    expect(allSeries(page, fault).toList(), among, alerts);
+  }
+
+  private void expect(List<Map<String, String>> series, String among, String... alerts) {
+    cases.add(Map.of("interval", "1m", "input_series", series,
         "promql_expr_test", List.of(Map.of("eval_time", "25m",
             "expr", "max by (alertname) (ALERTS{alertstate='firing',alertname=~'" + among + "'})",
             "exp_samples", Stream.of(alerts)
                 .map(alert -> Map.of("labels", "{alertname='" + alert + "'}", "value", 1))
                 .toList()))));
+  }
+
+  /** These fire although the same job has a healthy cluster, and no target has further labels. */
+  private void expectBeside(String well, String page, boolean goesDown, String... alerts) {
+    List<Map<String, String>> all = new ArrayList<>();
+    allSeries(well.replace("cluster_id=\"", "cluster_id=\"other") + "\nup 1", Map.of())
+        .forEach(one -> all.add(Map.of("values", one.get("values"),
+            "series", one.get("series").replace("'server'", "'other'"))));
+    allSeries(page, Map.of()).forEach(one ->
+        all.add(goesDown ? Map.of("series", one.get("series"), "values", "1 stale") : one));
+    all.removeIf(one -> one.get("series").contains("_bucket")); // they only cost time
+    all.add(series("up 1", Map.of("up", goesDown ? "1 0+0" : "1+0")));
+    expect(all, "SynodClusterDown|" + String.join("|", alerts), alerts);
+  }
+
+  private void expectNoEmptyPanel(String page) throws IOException {
+    JsonNode panels = new ObjectMapper().readTree(
+        Path.of(Examples.root() + "/apps/packaging/grafana-dashboard.json").toFile()).get("panels");
+    cases.add(Map.of("interval", "15s", "input_series", allSeries(page, Map.of()).toList(),
+        "promql_expr_test", panels.valueStream().map(panel -> Map.of("eval_time", "5m",
+            "expr", "absent((" + String.join(") or (", panel.findValuesAsText("expr"))
+                .replace("$node", ".*") + "))", "exp_samples", List.of())).toList()));
+  }
+
+  private static Stream<Map<String, String>> allSeries(String page, Map<String, String> fault) {
+    return page.lines().filter(line -> !line.startsWith("#") && !line.isBlank())
+        .map(line -> series(line, fault));
   }
 
   private static Map<String, String> series(String line, Map<String, String> fault) {

@@ -106,7 +106,7 @@ class MonitoringTest {
   void theAlertsLookAtNoOtherJvm() throws IOException {
     assertThat(Files.readAllLines(OPERATIONS.resolve("prometheus-alerts.yml")))
         .filteredOn(line -> line.contains("expr:")).isNotEmpty()
-        .allMatch(line -> line.contains("synod_") || line.contains("{job=\"synod\"}"));
+        .allMatch(line -> line.matches(".*synod[_:].*") || line.contains("{job=\"synod\"}"));
   }
 
   @Test
