@@ -54,6 +54,7 @@ public enum Feature {
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
   FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent"),
   RESULT_COMPARISON(5, Place.LOG, "the comparison of the replicas' results"),
+  MEMBER_GOALS(5, Place.LOG, "goals for the members"),
   SIDE_CONNECTIONS(5, Place.MESSAGES, "connections for the heartbeats of a busy node"),
   REBUILDS(5, Place.MESSAGES, "requests for a snapshot that replaces the state of a replica");
 

@@ -2,6 +2,8 @@ package io.synod.api.membership;
 
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -39,6 +41,26 @@ public interface Membership {
    * cancelled until it is proposed.
    */
   CompletionStage<Cancellation> cancel();
+
+  /**
+   * Stores a goal in the log, in place of the last one; {@link MemberGoal#NONE} ends it. The call
+   * can be repeated. While there is a goal and a quorum answers, changes of who is an acceptor or a
+   * learner are refused.
+   *
+   * @return completes when the goal is durable, which is before it is reached. Fails with an
+   *     IllegalArgumentException if the goal is invalid. Fails with an IllegalStateException if
+   *     this node keeps no replica, an upgrade is not finalized, or no quorum answers in time; in
+   *     the last case the goal may still be stored
+   */
+  default CompletionStage<Void> want(MemberGoal goal) {
+    return CompletableFuture.failedStage(new IllegalStateException("this node keeps no goal"));
+  }
+
+  /** The goal that this node has applied, and what the cluster waits for. */
+  default CompletionStage<MemberGoal.Progress> goal() {
+    return CompletableFuture.completedStage(
+        new MemberGoal.Progress(MemberGoal.NONE, Optional.empty()));
+  }
 
   /**
    * Transfers leadership to an acceptor or a proposer of the active era.

@@ -6,7 +6,7 @@
  */
 @Internal(except = {
     Cancellation.class, Change.class, ChangeOutcome.class, ChangePlan.class, DiskState.class,
-    MemberSetup.class, Membership.class, MembershipStatus.class, Seat.class
+    MemberGoal.class, MemberSetup.class, Membership.class, MembershipStatus.class, Seat.class
 }, exceptDeprecated = {
     "Plan"
 })

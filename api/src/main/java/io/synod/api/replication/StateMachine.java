@@ -1,5 +1,6 @@
 package io.synod.api.replication;
 
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
@@ -60,6 +61,20 @@ public interface StateMachine {
      * command are dropped. Has no effect outside {@link StateMachine#apply}.
      */
     default void emit(byte[] event) {}
+
+    /**
+     * Sets the goal for the members, atomically with this command; a rejected command sets none.
+     * It must be the same at every replica. Call it before you change the state, because it may
+     * reject the command. Has no effect outside {@link StateMachine#apply}.
+     *
+     * @throws CommandRejectedException if the goal is invalid, if the cluster is below level 5, or
+     *     in a group of hosts, whose members the placement service chooses
+     */
+    default void wantMembers(MemberGoal goal) throws CommandRejectedException {
+      goal.validationError().ifPresent(why -> {
+        throw new CommandRejectedException(why);
+      });
+    }
 
     /**
      * The log time in milliseconds since 1970: the leader writes it into the log, it never goes

@@ -54,6 +54,8 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case CHANGE_MEMBERS -> with.apply(atReplica(MembersApi::new, MembersApi::change));
       case CANCEL_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::cancel));
       case PLAN_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::plan));
+      case GOAL -> with.apply(atReplica(GoalApi::new, GoalApi::show));
+      case SET_GOAL -> with.apply(atReplica(GoalApi::new, GoalApi::set));
       case UPGRADE -> with.apply(request -> UpgradeApi.answer(request, served::upgradeStatus));
       case FINALIZE_UPGRADE ->
           with.apply(request -> UpgradeApi.answer(request, served::finalizeUpgrade));

@@ -27,8 +27,11 @@ final class MembersApi {
   }
 
   CompletionStage<AdminResponse> list(AdminRequest request) {
-    return status().thenCombine(Answers.soon(node.membership().status()), (own, members) ->
-        AdminResponse.ok(MembersJson.status(own, members)));
+    return status().thenCombine(Answers.soon(node.membership().status()), MembersJson::status)
+        .thenCombine(Answers.soon(node.membership().goal()), (fields, progress) -> {
+          fields.put("goal", progress.goal().isNone() ? null : GoalApi.fields(progress));
+          return AdminResponse.ok(fields);
+        });
   }
 
   CompletionStage<AdminResponse> cancel(AdminRequest request) {

@@ -1,5 +1,8 @@
 package io.synod.typed;
 
+import io.synod.api.membership.MemberGoal;
+import io.synod.api.replication.CommandRejectedException;
+
 /**
  * What a command or query may know besides the state. For a command it is equal at all replicas.
  * A {@link Positioned} command also gets its position in the log. The answer of a query that reads
@@ -29,6 +32,17 @@ public record Context(long number, long timeMillis, int version) {
   public int version() {
     ContextUse.note();
     return version;
+  }
+
+  /**
+   * Sets the goal for the members, atomically with this command; a rejected command sets none. Call
+   * it on the thread of the command, before you change the state. It has no effect in a query.
+   *
+   * @throws CommandRejectedException if the goal is invalid, if the cluster is below level 5, in a
+   *     group of hosts, or in a part of a transaction
+   */
+  public void wantMembers(MemberGoal goal) throws CommandRejectedException {
+    RunningCommand.want(goal);
   }
 
   @Override

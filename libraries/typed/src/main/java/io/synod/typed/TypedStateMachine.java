@@ -188,7 +188,8 @@ public final class TypedStateMachine<S> implements StateMachine {
     guards.check(command, log);
     ReplicatedState next = now.applied(log.tokenFloor());
     Object result = tables.change(Tables.Access.WRITE, Repertoire.of(log),
-        () -> command.apply(state(), next.context(log.timeMillis())));
+        () -> RunningCommand.run(
+            log::wantMembers, () -> command.apply(state(), next.context(log.timeMillis()))));
     now = next;
     return result(command, emit(command, result, log), Repertoire.of(log));
   }
@@ -212,13 +213,13 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   private <R> R apply(Command<S, R> command, Execution execution) {
     if (command instanceof Executed<S, R> own) {
-      return own.execute(state(), execution);
+      return RunningCommand.run(RunningCommand::refuse, () -> own.execute(state(), execution));
     }
     Context log = execution.log();
     var context = execution.context();
-    return command instanceof Positioned<S, R> positioned
-        ? positioned.apply(state(), context, new Position("", log.instance(), log.index(), 0))
-        : Corrected.apply(command, state(), context, log.logFormat());
+    return RunningCommand.run(log::wantMembers, () -> command instanceof Positioned<S, R> placed
+        ? placed.apply(state(), context, new Position("", log.instance(), log.index(), 0))
+        : Corrected.apply(command, state(), context, log.logFormat()));
   }
 
   /** Returns the result for the caller. If it is the list of events, it has those emitted. */

@@ -24,6 +24,7 @@ import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.change.ReconfigurationServer;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.apply.GoalUpdate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ public final class MemberChanges {
   private final ReconfigurationServer server;
   private final ReconfigurationClient client;
   private final AutomaticReconfigurer automatic;
+  private final GoalRequests goal;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
       SettingsAgreement settings, StatusParts health, LayerEventQueue events) {
@@ -56,13 +58,15 @@ public final class MemberChanges {
     this.inspection = new MemberInspection(context, settings.rules(), peers.eras(), formats);
     this.coordinator = new ReconfigurationCoordinator(
         context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind, formats);
-    this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
-        coordinator);
     this.client =
         new ReconfigurationClient(context, layers.configurations(), layers.election(),
             layers.broadcast(), peers.eras(), health.diagnosis()::problem);
+    GoalUpdate goals = replication.replica().goal();
     this.automatic = new AutomaticReconfigurer(
-        context, layers, peers.eras(), coordinator, peers.detector());
+        context, layers, peers.eras(), coordinator, peers.detector(), goals.stored()::goal);
+    this.goal = new GoalRequests(layers, goals, members, settings.rules(), automatic);
+    this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
+        coordinator, goal::objection);
     replication.replica().notes().joining(coordinator::wantedReplicas);
     client.onEvent(events.to(changed -> peers.notices().tell()));
   }
@@ -139,15 +143,21 @@ public final class MemberChanges {
     return automatic;
   }
 
+  /** Sets and shows the goal. */
+  public GoalRequests goal() {
+    return goal;
+  }
+
   /** Runs changes while this node leads. */
   public ReconfigurationCoordinator coordinator() {
     return coordinator;
   }
 
-  /** For a plan: passes what the other members and the master have against a change. */
+  /** For a plan: passes what the goal, the other members and the master have against a change. */
   public void objections(Configuration wanted, Consumer<List<String>> then) {
     inspection.check(members.active(), wanted, ofMembers -> coordinator.inspection().check(wanted,
-        ofMaster -> then.accept(Stream.concat(ofMembers.stream(), ofMaster.stream()).toList())));
+        ofMaster -> then.accept(Stream.concat(goal.objection(wanted).stream(),
+            Stream.concat(ofMembers.stream(), ofMaster.stream())).toList())));
   }
 
   /** Accepts changes at any node. */

@@ -142,6 +142,7 @@ public final class NodeCore implements MessageHandler {
     concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
     around.concerns().accept(concerns);
     settings.reportTo(concerns);
+    concerns.warning(members.goal()::warning, "the members wait for no goal any more");
   }
 
   /** Replays one record of the journal, in order. */

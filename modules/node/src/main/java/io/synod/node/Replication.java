@@ -77,6 +77,7 @@ public final class Replication {
     this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
     replica.countDeletionsWhile(layers.snapshots()::isDiskFull);
     replica.limits().refusalReason(around.refusedLimits());
+    around.hostsLevel().ifPresent(any -> replica.goal().stored().belongsToGroup());
     replica.holdFirstReadsWhile(time::isMissingInLog);
     FailureDetector peers = new FailureDetector(context, broadcast);
     replica.notes().expectedOf(

@@ -50,6 +50,11 @@ public final class SurvivorState {
     this.core = new NodeCore(layers, Surroundings.none());
   }
 
+  /** Before the first record, for a store of a host. */
+  public void belongsToGroup() {
+    core.replication().replica().goal().stored().belongsToGroup();
+  }
+
   /**
    * Replays one record of the journal, in order. Ignores that a peer has seen a later copy, because
    * the operator has chosen this one.

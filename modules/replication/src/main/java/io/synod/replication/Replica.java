@@ -37,6 +37,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.CommandSkipper;
+import io.synod.replication.apply.GoalUpdate;
 import io.synod.replication.apply.LimitsUpdate;
 import io.synod.replication.apply.MachineNotes;
 import io.synod.replication.apply.StateSnapshots;
@@ -478,6 +479,10 @@ public final class Replica implements ReplicatedStateMachine {
 
   public LimitsUpdate limits() {
     return limits;
+  }
+
+  public GoalUpdate goal() {
+    return new GoalUpdate(context, applier, forwarder);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.synod.reconfig.automatic;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
@@ -16,11 +17,13 @@ import io.synod.reconfig.rules.Failover;
 import io.synod.retransmission.FailureDetector;
 import io.synod.retransmission.Schedule;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Decides when the leader changes the members without a request. {@link FailedMembers} and {@link
- * ReturningMembers} say what is due. Loop thread only.
+ * Decides when the leader changes the members without a request. {@link FailedMembers}, {@link
+ * GoalPursuit} and {@link ReturningMembers} say what is due. Loop thread only.
  */
 public final class AutomaticReconfigurer {
   /** No vote is given back for this time after a change. A suspension never waits. */
@@ -36,6 +39,9 @@ public final class AutomaticReconfigurer {
   private final LatestEra latest;
   private final FailedMembers failed;
   private final ReturningMembers returning;
+  private final ActiveConfiguration tracker;
+  private final Supplier<MemberGoal> goal;
+  private Optional<GoalPursuit> pursuit = Optional.empty();
   private boolean checking;
   private boolean confirming;
   private boolean isNewLeader;
@@ -48,7 +54,9 @@ public final class AutomaticReconfigurer {
 
   public AutomaticReconfigurer(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      ReconfigurationCoordinator coordinator, FailureDetector detector) {
+      ReconfigurationCoordinator coordinator, FailureDetector detector, Supplier<MemberGoal> goal) {
+    this.goal = goal;
+    this.tracker = tracker;
     this.context = context;
     this.configurations = layers.configurations();
     this.consensus = layers.consensus();
@@ -65,7 +73,7 @@ public final class AutomaticReconfigurer {
 
   /** The configuration may have changed: starts the periodic check if it is needed. */
   public void check() {
-    if (!checking && (latest.timeout() > 0 || latest.rejoins())
+    if (!checking && (latest.timeout() > 0 || latest.rejoins() || !goal.get().isNone())
         && configurations.activeConfiguration().mayLead(context.self())) {
       checking = true;
       Schedule.CHECK_MEMBERS.next(context.timers(), this::tick);
@@ -89,11 +97,27 @@ public final class AutomaticReconfigurer {
     pendingNanos = latest.isPending() ? pendingNanos + FailureDetector.ROLL_CALL_NANOS : 0;
     rollCall.take(latest.last(), latest.timeout());
     returning.onRollCall(broadcast.decided());
+    pursue(broadcast.leading() ? goal.get() : MemberGoal.NONE);
     startIfDue();
     check();
     if (!checking) {
       rollCall.forget();
+      pursue(MemberGoal.NONE);
     }
+  }
+
+  private void pursue(MemberGoal now) {
+    if (!now.equals(pursuit.map(GoalPursuit::goal).orElse(MemberGoal.NONE))) {
+      tracker.askCandidates(List.of());
+      pursuit = now.isNone() ? Optional.empty()
+          : Optional.of(new GoalPursuit(context, now, latest, detector, tracker, returning));
+    }
+    pursuit.ifPresent(GoalPursuit::onRollCall);
+  }
+
+  /** Why the cluster gets no closer to its goal, if this node leads. */
+  public Optional<String> obstacleToGoal() {
+    return pursuit.flatMap(GoalPursuit::obstacle);
   }
 
   /**
@@ -120,7 +144,7 @@ public final class AutomaticReconfigurer {
     started.filter(request -> !due.equals(Optional.of(request.change)))
         .ifPresent(coordinator::cancel);
     due.filter(change -> coordinator.canStart(change.kind(), change.wanted())).ifPresent(change -> {
-      if (change.kind() == Kind.SUSPEND && configurations.decidedByLog()) {
+      if (change.kind() != Kind.RESTORE && configurations.decidedByLog()) {
         startWhenQuorumAnswers();
       } else {
         start(change);
@@ -156,7 +180,11 @@ public final class AutomaticReconfigurer {
     }
     boolean settled = !latest.isPending() && context.clock().nanos() - changedAt >= PAUSE_NANOS;
     return failed.suspension(pendingNanos)
-        .or(() -> settled ? returning.restoration() : Optional.empty());
+        .or(() -> settled ? stepToGoal().or(returning::restoration) : Optional.empty());
+  }
+
+  private Optional<Due> stepToGoal() {
+    return pursuit.filter(its -> its.goal().equals(goal.get())).flatMap(GoalPursuit::due);
   }
 
   private final class Request implements ChangeRequest {
@@ -174,6 +202,7 @@ public final class AutomaticReconfigurer {
     @Override
     public void done(ChangeOutcome outcome) {
       changedAt = context.clock().nanos();
+      pursuit.ifPresent(its -> its.ended(change, outcome));
     }
   }
 }

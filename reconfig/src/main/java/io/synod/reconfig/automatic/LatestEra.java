@@ -37,6 +37,10 @@ final class LatestEra {
     return judged;
   }
 
+  ConfigurationRules rules() {
+    return rules;
+  }
+
   Failover failover() {
     return judged().failover();
   }

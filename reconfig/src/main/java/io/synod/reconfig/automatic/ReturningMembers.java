@@ -63,7 +63,7 @@ final class ReturningMembers {
         && isBack(member.id());
   }
 
-  private boolean isBack(NodeId id) {
+  boolean isBack(NodeId id) {
     return detector.isBack(id, latest.timeout()) && !tracker.decided(id).before(decided.peek());
   }
 }

@@ -62,6 +62,9 @@ public final class ActiveConfiguration {
   private Set<NodeId> invited = new TreeSet<>();
   /** Those of them that had no address before. */
   private final Set<NodeId> onlyProposed = new TreeSet<>();
+
+  /** The candidates of a goal that are no members, while this node leads. */
+  private List<NodeId> candidates = List.of();
   private long changedAt;
   /** Nodes that have left or were never members: this node only answers them. */
   private Set<NodeId> former = new TreeSet<>();
@@ -155,6 +158,13 @@ public final class ActiveConfiguration {
     changedAt = context.clock().nanos();
   }
 
+  /** Asks these nodes for reports, and contacts them until it gets another list. */
+  public void askCandidates(List<Member> outside) {
+    candidates = outside.stream().map(Member::id).toList();
+    useAddresses(outside);
+    candidates.forEach(this::ask);
+  }
+
   /** A leader must ask the acceptors of this configuration. */
   public void contactForPhase1(Configuration configuration) {
     asked.addAll(configuration.ids());
@@ -183,7 +193,7 @@ public final class ActiveConfiguration {
 
   /** Whether that node is a member, or may become one. */
   public boolean contacts(NodeId id) {
-    return !former.contains(id);
+    return !former.contains(id) || candidates.contains(id);
   }
 
   /**

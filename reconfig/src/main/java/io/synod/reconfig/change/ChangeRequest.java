@@ -9,10 +9,17 @@ public interface ChangeRequest {
   enum Kind {
     /** Automation gives a vote back. */
     RESTORE,
+    /** Automation takes a step towards the goal. */
+    GOAL,
     /** An operator or a program has asked. */
     REQUESTED,
     /** Automation takes the vote of a failed acceptor; the service may depend on it. */
-    SUSPEND
+    SUSPEND;
+
+    /** Whether it may bring other nodes, and so the members are asked before it is proposed. */
+    boolean asksMembers() {
+      return this == GOAL || this == REQUESTED;
+    }
   }
 
   default Kind kind() {

@@ -203,7 +203,7 @@ public final class ReconfigurationCoordinator {
     running = change;
     if (!isDecided(change.expected, change.joiningMembers.wanted())) {
       change.joiningMembers.invite();
-      if (change.request.kind() == ChangeRequest.Kind.REQUESTED) {
+      if (change.request.kind().asksMembers()) {
         askMembers(change);
       }
     }
@@ -464,7 +464,7 @@ public final class ReconfigurationCoordinator {
    * has just counted the members itself.
    */
   private boolean answers(NodeId id, Change change) {
-    return answers(id) && (change.request.kind() != ChangeRequest.Kind.REQUESTED
+    return answers(id) && (!change.request.kind().asksMembers()
         || tracker.detector().hasReportedSince(id, change.since()));
   }
 

@@ -1,14 +1,18 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.message.ReconfigMessage.Signal;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Handles requests for changes at the leader: runs each change once, even if the request is
@@ -22,12 +26,16 @@ public final class ReconfigurationServer {
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator reconfiguration;
+  private final Function<Configuration, Optional<String>> objection;
   private final Map<Key, RemoteRequest> served = new LinkedHashMap<>();
 
   private record Key(NodeId requester, long number) {}
 
+  /** {@code objection} says why no request may lead to a configuration. */
   public ReconfigurationServer(NodeContext context, ConfigurationSource configurations,
-      TotalOrderBroadcast broadcast, ReconfigurationCoordinator reconfiguration) {
+      TotalOrderBroadcast broadcast, ReconfigurationCoordinator reconfiguration,
+      Function<Configuration, Optional<String>> objection) {
+    this.objection = objection;
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
@@ -44,13 +52,20 @@ public final class ReconfigurationServer {
       request = new RemoteRequest(context, configurations, broadcast, reconfiguration, from,
           ask.number());
       remember(key, request);
-      reconfiguration.change(ask.expected(), ask.wanted(), request);
+      begin(ask, request);
     } else {
       request.repeated();
     }
     if (!request.isDone()) {
       request.tellProgress(reconfiguration.doing().orElse(""));
     }
+  }
+
+  private void begin(RequestReconfiguration ask, RemoteRequest request) {
+    boolean isNew = broadcast.leading() && ask.expected().equals(configurations.current());
+    objection.apply(ask.wanted()).filter(why -> isNew).ifPresentOrElse(
+        why -> request.done(new ChangeOutcome.Refused(why)),
+        () -> reconfiguration.change(ask.expected(), ask.wanted(), request));
   }
 
   private void remember(Key key, RemoteRequest request) {

@@ -64,7 +64,7 @@ class ReconfigurationClientTest {
     client = new ReconfigurationClient(context, layers.configurations(), layers.election(),
         layers.broadcast(), tracker, () -> Optional.of("n2 is silent"));
     server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
-        Coordinators.of(context, layers, tracker));
+        Coordinators.of(context, layers, tracker), wanted -> Optional.empty());
   }
 
   private void ask(Change change) {

@@ -45,7 +45,7 @@ abstract class ChangeCommand implements Callable<Integer> {
     return OptionValues.parse("ID@H:P", text, Seat::parse);
   }
 
-  private static List<Seat> seats(String text) {
+  static List<Seat> seats(String text) {
     return Stream.of(text.split(",", -1)).map(ChangeCommand::seat).toList();
   }
 

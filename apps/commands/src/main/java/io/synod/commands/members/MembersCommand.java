@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ChangeCommand.Add.class, ChangeCommand.Remove.class, ChangeCommand.Replace.class,
       ChangeCommand.Set.class, ChangeCommand.Quorum.class, ChangeCommand.Mode.class,
-      ChangeCommand.Variant.class, PlanCommand.class, ForceNewClusterCommand.class},
+      ChangeCommand.Variant.class, WantCommand.class, PlanCommand.class,
+      ForceNewClusterCommand.class},
     footer = {"", "Exit codes: 0 change is active, 1 refused or outcome unknown, 2 wrong usage.",
       "", "Example: synod members --server 127.0.0.1:8371 replace n2 n4@127.0.0.1:7374"})
 public final class MembersCommand implements Callable<Integer>, ChangeCommand.Taker {
@@ -61,7 +62,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   public Integer call() {
     throw CommandFailedException.usage(
         "members needs a subcommand: list, add, remove, replace, set, quorum, mode, variant, plan,"
-            + " may-stop, cancel or force; see synod members --help");
+            + " want, may-stop, cancel or force; see synod members --help");
   }
 
   @Command(name = "list", sortOptions = false, mixinStandardHelpOptions = true,
@@ -81,7 +82,8 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
           .put("authority", MembersReport.orNull(members.path("authority")))
           .put("leader", members.path("leader")).put("node", members.path("node"))
           .put("pending", members.path("pending")).put("others", members.path("others"))
-          .put("change", members.path("change")).print(out());
+          .put("change", members.path("change"))
+          .put("goal", MembersReport.orNull(members.path("goal"))).print(out());
     } else {
       MembersReport.print(members, out());
     }
@@ -192,6 +194,10 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
           + expectedEra);
     }
     return new ChangeRequest(Optional.of(new Era(expectedEra)), change);
+  }
+
+  boolean expectsEra() {
+    return expectedEra != null;
   }
 
   boolean json() {

@@ -3,7 +3,10 @@ package io.synod.commands.members;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.commands.cli.SetupTable;
 import io.synod.commands.cli.Table;
+import io.synod.runtime.config.text.SettingText;
+import io.synod.security.PlainText;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +32,9 @@ final class MembersReport {
     }
     if (members.hasNonNull("change")) {
       out.println("pending change: " + members.path("change").asText());
+    }
+    if (members.hasNonNull("goal")) {
+      out.println(goal(members.path("goal")));
     }
     out.println();
     Table table = new Table("member", "role", "leader", "vote", "address", "store", "heard",
@@ -58,6 +64,17 @@ final class MembersReport {
           : "this node knows no leader");
     }
     out.flush();
+  }
+
+  static String goal(JsonNode goal) {
+    if (goal.path("candidates").isEmpty()) {
+      return "there is no goal; the members change only on request";
+    }
+    return "goal: " + goal.path("acceptors") + " acceptors among " + ids(goal.path("candidates"))
+        + "; a silent one is replaced after "
+        + SettingText.show(Duration.ofMillis(goal.path("replaceAfterMillis").asLong()))
+        + System.lineSeparator() + (goal.hasNonNull("waitsFor")
+            ? "not reached: " + PlainText.line(text(goal, "waitsFor")) : "the goal is reached");
   }
 
   /** As the commands take it. */

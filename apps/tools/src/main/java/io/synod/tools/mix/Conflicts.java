@@ -8,6 +8,7 @@ import static io.synod.tools.mix.Feature.DISKLESS;
 import static io.synod.tools.mix.Feature.DISK_PAXOS;
 import static io.synod.tools.mix.Feature.EXPLICIT;
 import static io.synod.tools.mix.Feature.FIXED;
+import static io.synod.tools.mix.Feature.GOALS;
 import static io.synod.tools.mix.Feature.HOSTS;
 import static io.synod.tools.mix.Feature.LEASE;
 import static io.synod.tools.mix.Feature.SHARED_STORAGE;
@@ -61,6 +62,8 @@ final class Conflicts {
             new Conflict(EnumSet.of(CHAIN),
                 EnumSet.of(SIZE_1, SIZE_2, DISK_PAXOS, SQL, SHARED_STORAGE),
                 "a chain needs two acceptors that are processes, besides the leader"),
+            new Conflict(EnumSet.of(GOALS), EnumSet.of(HOSTS, DISK_PAXOS, SQL, SHARED_STORAGE),
+                "a goal chooses neither the replicas of a group nor passive acceptors"),
             new Conflict(EnumSet.of(WITNESS), EnumSet.of(SIZE_1), "a witness is for two nodes"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(WEIGHTED, EXPLICIT, FIXED),
                 "they name members, and the placement service names the replicas of a group"),

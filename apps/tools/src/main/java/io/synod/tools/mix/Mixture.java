@@ -59,6 +59,7 @@ public final class Mixture {
         .forEach(feature -> draw(feature, random.chance(0.8)));
     draw(Feature.CHAIN, stream("chain").chance(0.4));
     draw(Feature.FINALIZING, stream("finalizing").chance(0.4));
+    draw(Feature.GOALS, has(Feature.MEMBER_CHANGES) && stream("goals").nextBoolean());
   }
 
   private SeededRandom stream(String purpose) {
@@ -98,6 +99,7 @@ public final class Mixture {
             size(), GROUPS, List.of(variant), Alteration.NONE, log, traced)).seconds(8)
         : Simulation.of(variant).reconfigure(changes).seconds(changes ? 7 : 4)
             .load(2, has(Feature.TYPED) ? 150 : 60);
+    run = SimulatedProgram.withGoals(run, has(Feature.GOALS));
     run = SimulatedProgram.withConsumer(run, has(Feature.CONSUMER))
         .stateOnDisk(has(Feature.STATE_ON_DISK)).nodes(size()).faults(faults()).seed(seed)
         .operator(true);
@@ -158,7 +160,7 @@ public final class Mixture {
           .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
       case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN,
-          FINALIZING -> report.features().contains(feature.label());
+          FINALIZING, GOALS -> report.features().contains(feature.label());
       default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
     });
     if (run.scenario().nodes() != size()) {

@@ -145,7 +145,7 @@ public final class MemberView {
   }
 
   /** The state of another node as far as this one knows it, or of this node. */
-  MemberStatus statusOf(NodeId id) {
+  public MemberStatus statusOf(NodeId id) {
     boolean votes = votes(id);
     if (id.equals(context.self())) {
       return new MemberStatus(id, Optional.of(context.incarnation()),

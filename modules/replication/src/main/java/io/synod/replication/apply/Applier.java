@@ -2,6 +2,7 @@ package io.synod.replication.apply;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.format.Feature;
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
@@ -16,6 +17,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
+import io.synod.replication.log.NumberedGoal;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
 import java.nio.ByteBuffer;
@@ -29,8 +31,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Applies decided values to the state machine, and keeps the rest of the replicated state:
- * sessions, limits and the log format. All of this depends on the log alone. {@code Replica} calls
- * it, and the results go on to {@code WaitingCallers}.
+ * sessions, limits, the goal and the log format. All of this depends on the log alone. {@code
+ * Replica} calls it, and the results go on to {@code WaitingCallers}.
  */
 public final class Applier implements StateMachine.Context {
   private static final int MAX_REASON = 1_000;
@@ -41,6 +43,7 @@ public final class Applier implements StateMachine.Context {
   private final Callers callers;
   private final OriginCheck origin;
   private final OldEntries old;
+  private final StoredGoal goal = new StoredGoal();
   private final Batch.Visitor visitor = this::apply;
   private InstanceId applied = InstanceId.NONE;
   private InstanceId lastCommand = InstanceId.NONE;
@@ -104,6 +107,17 @@ public final class Applier implements StateMachine.Context {
   }
 
   @Override
+  public void wantMembers(MemberGoal wanted) {
+    if (applying) {
+      goal.setByCommand(wanted, format);
+    }
+  }
+
+  StoredGoal goal() {
+    return goal;
+  }
+
+  @Override
   public long timeMillis() {
     return timeMillis;
   }
@@ -136,6 +150,7 @@ public final class Applier implements StateMachine.Context {
   public void beginCluster(long wallMillis) {
     tokens = tokens.next(wallMillis, applied);
     cluster = ClusterId.NONE;
+    goal.restore(NumberedGoal.UNSET); // it names the nodes of the old cluster
     old.end();
   }
 
@@ -282,6 +297,7 @@ public final class Applier implements StateMachine.Context {
       case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
       case LogEntry.NOTE -> note(bytes);
       case LogEntry.LIMITS -> setLimits(bytes);
+      case LogEntry.GOAL -> NumberedGoal.in(bytes).ifPresent(goal::setByEntry);
       case LogEntry.VERIFY -> verifier.accept(bytes.getLong());
       case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
       case LogEntry.CLUSTER ->
@@ -341,6 +357,7 @@ public final class Applier implements StateMachine.Context {
           Reason.SKIPPED, "no replica could apply it; an operator told all to skip it");
     }
     deletions += diskIsFull.getAsBoolean() && UserCode.freesSpace(machine, command) ? 1 : 0;
+    NumberedGoal goalBefore = goal.numbered();
     byte[] result;
     applying = true;
     try {
@@ -348,6 +365,7 @@ public final class Applier implements StateMachine.Context {
       commands++;
       effects.applied(index);
     } catch (CommandRejectedException e) {
+      goal.restore(goalBefore);
       return rejected(shortened(e.getMessage()));
     } catch (RuntimeException | Error e) {
       throw new ApplyFailedException(new LogPosition(instance, index), e);
@@ -443,7 +461,7 @@ public final class Applier implements StateMachine.Context {
   /** A copy of the replicated state of this class, with the eras that the log has decided. */
   SnapshotHead head(KnownConfigurations eras) {
     return new SnapshotHead(format, applied, timeMillis, limitsSet, limits, eras,
-        List.copyOf(skipped), tokens, cluster);
+        List.copyOf(skipped), tokens, cluster, goal.numbered());
   }
 
   /** Goes on from that state. Commands that are to be skipped later stay so. */
@@ -457,6 +475,7 @@ public final class Applier implements StateMachine.Context {
     skipped.addAll(head.skipped());
     tokens = head.tokens();
     cluster = head.cluster();
+    goal.restore(head.goal());
     lastCommand = applied;
     if (results != null) {
       results.beginAfter(applied);

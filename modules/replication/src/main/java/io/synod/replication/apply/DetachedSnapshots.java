@@ -7,6 +7,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.replication.log.LogDigests;
+import io.synod.replication.log.NumberedGoal;
 import io.synod.replication.session.SessionTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class DetachedSnapshots {
         sources.stream().mapToLong(SnapshotHead::limitsSet).max().orElseThrow(),
         limits, sources.get(0).eras(), List.of(),
         new TokenFloor(sources.stream().mapToLong(one -> one.tokens().tokenOf(one.applied()))
-            .max().orElseThrow(), FIRST), ClusterId.NONE);
+            .max().orElseThrow(), FIRST), ClusterId.NONE, NumberedGoal.UNSET);
     Applier applier = applier();
     applier.continueAfter(head);
     LogDigests digests = new LogDigests();

@@ -9,6 +9,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.storage.StorageException;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
+import io.synod.replication.log.NumberedGoal;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,12 +24,14 @@ import java.util.List;
  */
 public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, long limitsSet,
     Limits limits, KnownConfigurations eras, List<LogPosition> skipped, TokenFloor tokens,
-    ClusterId cluster) {
+    ClusterId cluster, NumberedGoal goal) {
   /** A list of files, and then a snapshot of another version. The list never reaches the core. */
   public static final int WITH_FILES = 5;
 
-  private static final int VERSION = 6;
-  /** Written while the cluster has no id, so that earlier releases can read it. */
+  private static final int VERSION = 7;
+  /** Written until the log has set a goal, so that earlier releases can read it. */
+  private static final int WITHOUT_GOAL = 6;
+  /** The same while the cluster has no id. */
   private static final int WITHOUT_ID = 4;
   /** The same while there is no {@link TokenFloor} either. */
   private static final int WITHOUT_FLOOR = 3;
@@ -36,7 +39,7 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
   /** The same at another place of the log. */
   SnapshotHead at(InstanceId instance, long millis) {
     return new SnapshotHead(
-        logFormat, instance, millis, limitsSet, limits, eras, skipped, tokens, cluster);
+        logFormat, instance, millis, limitsSet, limits, eras, skipped, tokens, cluster, goal);
   }
 
   /** Whether it shows the effect of an entry, which an old log cannot have had. */
@@ -45,7 +48,8 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
   }
 
   void writeTo(DataOutputStream out) throws IOException {
-    int version = cluster.isKnown() ? VERSION : tokens.value() > 0 ? WITHOUT_ID : WITHOUT_FLOOR;
+    int version = goal.number() > 0 ? VERSION
+        : cluster.isKnown() ? WITHOUT_GOAL : tokens.value() > 0 ? WITHOUT_ID : WITHOUT_FLOOR;
     out.writeInt(version);
     out.writeInt(logFormat);
     out.writeLong(applied.number());
@@ -62,6 +66,9 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
     }
     if (version > WITHOUT_ID) {
       out.writeLong(cluster.number());
+    }
+    if (version > WITHOUT_GOAL) {
+      goal.writeTo(out);
     }
   }
 
@@ -84,8 +91,9 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
     }
     TokenFloor tokens = version > WITHOUT_FLOOR ? TokenFloor.readFrom(in) : TokenFloor.NONE;
     ClusterId cluster = version > WITHOUT_ID ? new ClusterId(in.readLong()) : ClusterId.NONE;
+    NumberedGoal goal = version > WITHOUT_GOAL ? NumberedGoal.readFrom(in) : NumberedGoal.UNSET;
     return new SnapshotHead(
-        logFormat, applied, timeMillis, limitsSet, limits, eras, skipped, tokens, cluster);
+        logFormat, applied, timeMillis, limitsSet, limits, eras, skipped, tokens, cluster, goal);
   }
 
   private static int readVersion(DataInputStream in) throws IOException {

@@ -36,6 +36,7 @@ public final class EntryCheck {
           && entry.getLong(at + SESSION_AT + Long.BYTES) > 0
           && entry.getLong(at + APPLIED_AT) >= 0;
       case LogEntry.NOTE -> true;
+      case LogEntry.GOAL -> NumberedGoal.in(entry.slice(at + 1, length - 1)).isPresent();
       case LogEntry.KEEP_ALIVE, LogEntry.VERIFY, LogEntry.CLUSTER -> length == ONE_NUMBER;
       case LogEntry.LIMITS -> length == LogEntry.LIMITS_LENGTH && hasValidLimits(entry);
       case LogEntry.SKIP -> length == LogEntry.SKIP_LENGTH && entry.getLong(at + SESSION_AT) > 0
@@ -67,6 +68,7 @@ public final class EntryCheck {
       case LogEntry.NOTE -> Feature.NOTES.level();
       case LogEntry.VERIFY -> Feature.STATE_COMPARISON.level();
       case LogEntry.CLUSTER -> Feature.CLUSTER_ID.level();
+      case LogEntry.GOAL -> Feature.MEMBER_GOALS.level();
       default -> kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
     };
   }

@@ -21,6 +21,7 @@ import java.util.Optional;
  * origin      the bytes by which the state machine describes its initial state
  * verify      a random number, by which the node that has asked recognizes the entry
  * cluster     the id of the cluster; only the first such entry counts
+ * goal        a {@link NumberedGoal}
  * </pre>
  *
  * <p>The client has received all results below {@code answered}.
@@ -37,6 +38,7 @@ public final class LogEntry {
   public static final byte NOTE = 11;
   public static final byte VERIFY = 10;
   public static final byte CLUSTER = 12;
+  public static final byte GOAL = 13;
 
   private static final int SEQUENCE_AT = 1 + Long.BYTES;
   private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;

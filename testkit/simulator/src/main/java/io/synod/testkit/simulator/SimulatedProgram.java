@@ -31,6 +31,11 @@ public interface SimulatedProgram {
     return simulation.with(options -> options.program = Optional.of(programs));
   }
 
+  /** That simulation with or without an operator who sets goals for the members. */
+  static Simulation withGoals(Simulation simulation, boolean wanted) {
+    return simulation.with(options -> options.goals = wanted);
+  }
+
   /** That simulation with or without a consumer of each log, wherever the state is kept. */
   static Simulation withConsumer(Simulation simulation, boolean wanted) {
     return simulation.with(options -> options.consumer = Optional.of(wanted));

@@ -35,6 +35,7 @@ public final class SimulationOptions implements Cloneable {
   double seconds = 10;
   Set<FaultKind> faults = EnumSet.allOf(FaultKind.class);
   boolean reconfigure;
+  boolean goals;
   boolean operator;
   Set<Aspect> checked = EnumSet.allOf(Aspect.class);
   /** Whether changes also move the cluster to and from a master. */
@@ -117,6 +118,10 @@ public final class SimulationOptions implements Cloneable {
 
   public boolean operator() {
     return operator;
+  }
+
+  public boolean goals() {
+    return goals;
   }
 
   public boolean reconfigure() {

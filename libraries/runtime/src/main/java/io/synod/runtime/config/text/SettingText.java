@@ -106,7 +106,8 @@ public final class SettingText {
         "expected a number of bytes, with an optional K, M, G or T, such as 64M or 1.5G")));
   }
 
-  private static Duration duration(String text) {
+  /** A time with its unit, such as {@code 30s}. */
+  public static Duration duration(String text) {
     String plain = withoutUnderscores(text).toLowerCase(Locale.ROOT);
     if (plain.equals("0")) {
       return Duration.ZERO;

@@ -8,7 +8,6 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
@@ -62,7 +61,8 @@ public final class NewClusterFounder implements AutoCloseable {
     this.copy = copy;
     this.environment = environment;
     this.assembled = assembled;
-    this.survivorState = recovered(assembled.layers(), assembled.storage(), config.data());
+    this.survivorState =
+        recovered(new SurvivorState(assembled.layers()), assembled.storage(), config.data());
     this.found = survivorState.replay();
     refuseUnlessKeepsState();
   }
@@ -118,10 +118,9 @@ public final class NewClusterFounder implements AutoCloseable {
     return place;
   }
 
-  /** Gives the layers all records of the store, which operators know as {@code directory}. */
-  static SurvivorState recovered(ProtocolStack layers, Storage storage, Path directory)
+  /** Gives the state all records of the store, which operators know as {@code directory}. */
+  static SurvivorState recovered(SurvivorState state, Storage storage, Path directory)
       throws StorageException {
-    SurvivorState state = new SurvivorState(layers);
     MessageCodec codec = new KryoCodec();
     storage.journal().replay((position, bytes) -> {
       try {

@@ -33,7 +33,9 @@ public final class StoppedReplica implements AutoCloseable {
     this.environment = new ReadOnlyEnvironment(machine, NewClusterFounder::verified);
     try {
       this.layers = factory.reading(config, environment, storage);
-      this.state = NewClusterFounder.recovered(layers, storage, directory);
+      this.state = new SurvivorState(layers);
+      state.belongsToGroup();
+      NewClusterFounder.recovered(state, storage, directory);
     } catch (StorageException | RuntimeException | Error e) {
       close();
       throw e;

@@ -5,6 +5,7 @@ import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.ChangePlan;
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Membership;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.Configuration;
@@ -180,6 +181,18 @@ public final class NodeMembership implements Membership {
             query.answer(outcome);
           }
         }));
+  }
+
+  @Override
+  public CompletionStage<Void> want(MemberGoal goal) {
+    Objects.requireNonNull(goal, "goal");
+    return caller.ask(
+        query -> core.members().goal().want(goal, () -> query.answer(null), query::refuse));
+  }
+
+  @Override
+  public CompletionStage<MemberGoal.Progress> goal() {
+    return caller.ask(query -> query.answer(core.members().goal().progress()));
   }
 
   @Override

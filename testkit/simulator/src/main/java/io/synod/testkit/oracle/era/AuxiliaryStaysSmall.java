@@ -89,7 +89,7 @@ public final class AuxiliaryStaysSmall extends Oracle {
 
   private boolean isInvited(NodeId node, Era since) {
     return eras.requests().stream().anyMatch(request -> request.expected().compareTo(since) >= 0
-        && request.wanted().learners().contains(node));
+        && request.wanted().learners().contains(node)) || eras.wasCandidate(node);
   }
 
   private void report(NodeRun run, String what) {

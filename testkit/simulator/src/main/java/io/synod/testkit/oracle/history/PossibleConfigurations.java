@@ -1,5 +1,7 @@
 package io.synod.testkit.oracle.history;
 
+import io.synod.api.broadcast.Batch;
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.model.Authority;
@@ -12,8 +14,12 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.master.MasterState;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.NumberedGoal;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +45,11 @@ public final class PossibleConfigurations implements Observer {
   private final Set<NodeId> unconfirmed = new TreeSet<>();
   private final List<Consumer<Era>> listeners = new ArrayList<>();
   private Optional<Era> completeAtMaster = Optional.empty();
+  private final Set<NodeId> candidates = new TreeSet<>();
+  private NumberedGoal goal = NumberedGoal.UNSET;
+
+  /** The last era that a goal may have caused; a leader may finish a step after its end. */
+  private Era lastOfGoal = Era.ZERO;
   private Era active = Era.ZERO;
 
   /** Begins with era 0. */
@@ -70,7 +81,34 @@ public final class PossibleConfigurations implements Observer {
   /** Whether an operator has asked for this configuration as that era. */
   public boolean isRequested(Era era, Configuration configuration) {
     return requests.stream().anyMatch(request -> request.expected().next().equals(era)
-        && request.wanted().sameMembers(configuration));
+        && request.wanted().sameMembers(configuration)) || followsGoal(era, configuration);
+  }
+
+  private boolean followsGoal(Era era, Configuration configuration) {
+    return (!goal.goal().isNone() || era.compareTo(lastOfGoal) <= 0)
+        && !Suspension.lifted(decided.lowerEntry(era).getValue())
+            .sameMembers(Suspension.lifted(configuration));
+  }
+
+  /** Whether a goal has ever asked that this node keeps the log. */
+  public boolean wasCandidate(NodeId node) {
+    return candidates.contains(node);
+  }
+
+  /** The last goal that an operator has got into the log. */
+  public MemberGoal goal() {
+    return goal.goal();
+  }
+
+  private void readGoal(ByteBuffer entry) {
+    if (entry.hasRemaining() && entry.get() == LogEntry.GOAL) {
+      NumberedGoal.in(entry).filter(next -> next.number() == goal.number() + 1).ifPresent(next -> {
+        goal = next;
+        lastOfGoal = decided.lastKey().next();
+        next.goal().candidates().stream().filter(seat -> seat.role().learns())
+            .forEach(seat -> candidates.add(seat.id()));
+      });
+    }
   }
 
   /** The later configurations, decided or proposed, for which an operator has asked. */
@@ -148,6 +186,9 @@ public final class PossibleConfigurations implements Observer {
 
   @Override
   public void delivered(NodeRun run, InstanceId instance, Value value) {
+    if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
+      Batch.forEach(value, (index, entry) -> readGoal(entry));
+    }
     Reconfigurations.inLog().madeBy(value)
         .ifPresent(made -> decide(made.era(), made.configuration()));
   }

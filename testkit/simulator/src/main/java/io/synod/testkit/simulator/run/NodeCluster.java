@@ -101,6 +101,7 @@ public final class NodeCluster implements Subject {
   private final FirstApplications firsts;
   private final RunParts parts;
   private final Finalizing finalizing;
+  private final GoalSetter goals;
   private Optional<LastingFaultPhase> lasting = Optional.empty();
 
   public NodeCluster(SimulationOptions options) {
@@ -147,6 +148,7 @@ public final class NodeCluster implements Subject {
     this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
         networkFaults, passives, master, copies, findings);
     this.finalizing = finalizing();
+    this.goals = new GoalSetter(setup(), parts);
     master.onRequest(eras::masterAsked);
     if (VariantTraits.of(variant).mayHaveOneLeft()) {
       faults.budget().onlyWhile(parts::tolerates);
@@ -336,6 +338,8 @@ public final class NodeCluster implements Subject {
       options.script().network(networkFaults);
       options.script().clients(workload);
       options.script().begin(simulator, nodes, master);
+    } else if (options.goals()) {
+      goals.start();
     } else if (options.reconfigure()) {
       reconfigurer.start();
     }
@@ -344,6 +348,7 @@ public final class NodeCluster implements Subject {
   @Override
   public void faultsEnded() {
     reconfigurer.stop();
+    goals.stop();
     master.heal();
     passives.heal();
     network.heal();
@@ -353,7 +358,12 @@ public final class NodeCluster implements Subject {
     });
     lasting = faults.on().stream().filter(FaultGroups.lasting()::contains).findFirst()
         .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure()));
-    lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);
+    lasting.filter(this::beginsAtOnce).ifPresent(LastingFaultPhase::run);
+  }
+
+  /** It chooses its victims among members that stay. */
+  private boolean beginsAtOnce(LastingFaultPhase phase) {
+    return phase.beginsAtOnce() && !options.goals();
   }
 
   @Override
@@ -361,8 +371,9 @@ public final class NodeCluster implements Subject {
     boolean quorum = !faults.on().isEmpty() && options.script() == null
         && simulator.stream("quorum phase").nextBoolean();
     List<Phase> all = new ArrayList<>(List.of(finalizing.completion(),
+        Phase.when(options.goals(), goals::awaitRest),
         Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
-        Phase.when(lasting.filter(phase -> !phase.beginsAtOnce()).isPresent(),
+        Phase.when(lasting.filter(phase -> !beginsAtOnce(phase)).isPresent(),
             () -> lasting.orElseThrow().run()),
         () -> quorum && new QuorumPhase(parts).run(),
         Phase.of(FaultKind.NARROW_LINKS, faults,

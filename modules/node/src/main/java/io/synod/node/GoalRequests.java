@@ -1,0 +1,89 @@
+package io.synod.node;
+
+import io.synod.api.membership.MemberGoal;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.node.status.MemberView;
+import io.synod.reconfig.automatic.AutomaticReconfigurer;
+import io.synod.reconfig.goal.Roster;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.reconfig.rules.Tolerance;
+import io.synod.replication.apply.GoalUpdate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Sets and shows the goal for the members at one node. Loop thread only. */
+public final class GoalRequests {
+  private final NodeId self;
+  private final ConfigurationSource configurations;
+  private final GoalUpdate log;
+  private final MemberView members;
+  private final ConfigurationRules rules;
+  private final AutomaticReconfigurer automatic;
+
+  GoalRequests(ProtocolStack layers, GoalUpdate log, MemberView members, ConfigurationRules rules,
+      AutomaticReconfigurer automatic) {
+    this.self = layers.context().self();
+    this.configurations = layers.configurations();
+    this.log = log;
+    this.members = members;
+    this.rules = rules;
+    this.automatic = automatic;
+  }
+
+  /** As {@code Membership.want}. */
+  public void want(MemberGoal goal, Runnable then, Consumer<RuntimeException> failed) {
+    Optional<String> error = goal.validationError();
+    if (error.isPresent()) {
+      failed.accept(new IllegalArgumentException(error.get()));
+    } else if (!keepsReplica()) {
+      failed.accept(new IllegalStateException(elsewhere()));
+    } else {
+      log.set(goal, then, why -> failed.accept(new IllegalStateException(why)));
+    }
+  }
+
+  public MemberGoal.Progress progress() {
+    MemberGoal goal = log.stored().goal();
+    return new MemberGoal.Progress(
+        goal, goal.isNone() || keepsReplica() ? waitsFor() : Optional.of(elsewhere()));
+  }
+
+  Optional<String> warning() {
+    return waitsFor().map(what -> "the goal for the members is not reached: " + what);
+  }
+
+  private Optional<String> waitsFor() {
+    MemberGoal goal = log.stored().goal();
+    List<String> gaps = goal.isNone() || !keepsReplica() ? List.of()
+        : new Roster(goal, members.active()).gaps(id -> !isAvailable(id));
+    return gaps.isEmpty() ? Optional.empty() : Optional.of(
+        String.join("; ", gaps) + automatic.obstacleToGoal().map(why -> "; " + why).orElse(""));
+  }
+
+  /** Why no request may make that change. If the log is held up, nobody could end the goal. */
+  Optional<String> objection(Configuration wanted) {
+    boolean refused = new Roster(log.stored().goal(), members.active()).isOverruledBy(wanted)
+        && configurations.current().equals(configurations.active())
+        && rules.obstacle(members.active(), this::isAvailable).isEmpty();
+    return refused ? Optional.of("the cluster chooses its members by a goal: set another one with"
+        + " 'synod members want', or end it with 'synod members want --none'") : Optional.empty();
+  }
+
+  private boolean isAvailable(NodeId id) {
+    return Tolerance.isAvailable(members.active(), members.statusOf(id))
+        && !Suspension.of(members.active(), id);
+  }
+
+  private boolean keepsReplica() {
+    return members.active().learners().contains(self);
+  }
+
+  private String elsewhere() {
+    return self + " does not follow the log: ask one of " + members.active().learners();
+  }
+}

@@ -1,0 +1,164 @@
+package io.synod.reconfig.automatic;
+
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.MemberGoal;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Era;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.reconfig.change.ChangeRequest.Kind;
+import io.synod.reconfig.goal.Condition;
+import io.synod.reconfig.goal.NextStep;
+import io.synod.reconfig.goal.Roster;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.FailureDetector;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Watches the members and the candidates while this node leads a cluster with a goal, and says
+ * which {@link NextStep} is due. Each leadership and each goal has its own, so time-outs begin
+ * afresh.
+ */
+final class GoalPursuit {
+  /** A member that is suspended so often, each time within {@link #LONGEST_DOUBT}, has failed. */
+  private static final int SUSPENSIONS = 3;
+
+  /** A node that has failed gets no place for the time-out of the goal, within these limits. */
+  private static final long SHORTEST_DOUBT = Durations.PATIENCE / 2;
+  private static final long LONGEST_DOUBT = Durations.SELDOM;
+
+  private final NodeContext context;
+  private final MemberGoal goal;
+  private final LatestEra latest;
+  private final FailureDetector detector;
+  private final ActiveConfiguration tracker;
+  private final ReturningMembers returning;
+  private final long begun;
+  private final Map<NodeId, Long> failedAt = new TreeMap<>();
+  private final Map<NodeId, Suspensions> suspensions = new TreeMap<>();
+  private List<NodeId> suspended = List.of();
+  private long askedAt;
+
+  /** The search asks the quorum plugin very often, so it is repeated only for other facts. */
+  private Optional<Planned> planned = Optional.empty();
+  private Optional<String> refusal = Optional.empty();
+
+  private record Suspensions(int count, long lastNanos) {}
+
+  private record Planned(Era era, NextStep.Facts facts, NextStep.Plan plan) {}
+
+  GoalPursuit(NodeContext context, MemberGoal goal, LatestEra latest, FailureDetector detector,
+      ActiveConfiguration tracker, ReturningMembers returning) {
+    this.context = context;
+    this.goal = goal;
+    this.latest = latest;
+    this.detector = detector;
+    this.tracker = tracker;
+    this.returning = returning;
+    this.begun = now();
+    this.askedAt = begun - LONGEST_DOUBT;
+  }
+
+  MemberGoal goal() {
+    return goal;
+  }
+
+  void onRollCall() {
+    Roster roster = new Roster(goal, latest.last());
+    askThoseThatDoNotReport(roster);
+    countSuspensions();
+    SortedMap<NodeId, Condition> conditions = new TreeMap<>();
+    roster.outside().forEach(candidate -> conditions.put(candidate.id(),
+        detector.isAlive(candidate.id()) ? proven(candidate.id()) : Condition.AWAY));
+    latest.last().members().forEach(member -> conditions.put(member.id(), examine(member)));
+    NextStep.Facts facts = new NextStep.Facts(roster, context.self(), conditions);
+    NextStep.Plan plan = planned.filter(last -> last.facts().equals(facts)).map(Planned::plan)
+        .orElseGet(() -> NextStep.plan(latest.rules(), facts));
+    planned = Optional.of(new Planned(latest.era(), facts, plan));
+  }
+
+  private void askThoseThatDoNotReport(Roster roster) {
+    if (now() - askedAt >= Math.min(timeout(), MemberStatus.SILENT.toNanos()) / 4) {
+      askedAt = now();
+      tracker.askCandidates(roster.outside());
+      tracker.askAuxiliaries(Collections.singleton(context.self()));
+    }
+  }
+
+  private void countSuspensions() {
+    List<NodeId> before = suspended;
+    suspended = Suspension.in(latest.last());
+    suspensions.values().removeIf(earlier -> now() - earlier.lastNanos() >= LONGEST_DOUBT);
+    suspended.stream().filter(id -> !before.contains(id)).forEach(id -> suspensions.merge(id,
+        new Suspensions(1, now()), (earlier, one) -> new Suspensions(earlier.count() + 1, now())));
+  }
+
+  private Condition examine(Member member) {
+    NodeId id = member.id();
+    boolean lacksVote = member.role().votes() && tracker.isWithoutVote(member);
+    boolean caughtUp = !member.role().learns() || returning.isBack(id);
+    boolean flaps = suspended.contains(id) && suspensions.containsKey(id)
+        && suspensions.get(id).count() >= SUSPENSIONS;
+    if (flaps || now() - begun >= timeout() && detector.failure(id, timeout(), false).isPresent()) {
+      if (lacksVote && caughtUp && detector.isAlive(id) && proven(id) == Condition.READY) {
+        return Condition.EMPTIED;
+      } else if (!lacksVote) {
+        failedAt.put(id, now());
+      }
+      return Condition.FAILED;
+    } else if (lacksVote || suspended.contains(id) || !detector.isAlive(id)) {
+      return Condition.AWAY;
+    }
+    return member.role().votes() || caughtUp && tracker.couldVote(id)
+        ? proven(id) : Condition.UNPROVEN;
+  }
+
+  private Condition proven(NodeId id) {
+    long doubt = Math.max(SHORTEST_DOUBT, Math.min(timeout(), LONGEST_DOUBT));
+    return failedAt.containsKey(id) && now() - failedAt.get(id) < doubt
+        ? Condition.UNPROVEN : Condition.READY;
+  }
+
+  /** At first all get the time to answer. */
+  Optional<Due> due() {
+    return step().filter(any -> now() - begun >= Durations.WATCH)
+        .map(step -> new Due(Kind.GOAL, latest.era(), step.wanted(), step.why()));
+  }
+
+  private Optional<NextStep.Step> step() {
+    return planned.filter(last -> last.era().equals(latest.era()))
+        .flatMap(last -> last.plan().step());
+  }
+
+  /** After a refusal of the step that is still due, other candidates get their turn. */
+  void ended(Due change, ChangeOutcome outcome) {
+    if (outcome instanceof ChangeOutcome.Refused refused && due().equals(Optional.of(change))) {
+      refusal = Optional.of("the last step was refused: " + refused.reason());
+      step().orElseThrow().newcomers().forEach(id -> failedAt.put(id, now()));
+    } else if (outcome instanceof ChangeOutcome.Active) {
+      refusal = Optional.empty();
+    }
+  }
+
+  /** Why the cluster gets no closer to the goal. */
+  Optional<String> obstacle() {
+    return refusal.or(() -> planned.map(Planned::plan).filter(plan -> plan.step().isEmpty())
+        .flatMap(NextStep.Plan::obstacle));
+  }
+
+  private long timeout() {
+    return goal.replaceAfter().toNanos();
+  }
+
+  private long now() {
+    return context.clock().nanos();
+  }
+}

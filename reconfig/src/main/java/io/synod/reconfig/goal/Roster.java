@@ -1,0 +1,111 @@
+package io.synod.reconfig.goal;
+
+import io.synod.api.membership.MemberGoal;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.reconfig.rules.Suspension;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The members of a configuration as a goal sees them: a suspended one is still an acceptor. */
+public record Roster(MemberGoal goal, Configuration configuration) {
+  /** The processes that have that role. */
+  public List<NodeId> members(Role role) {
+    return Suspension.lifted(configuration).members().stream()
+        .filter(member -> member.isProcess() && member.role() == role).map(Member::id).toList();
+  }
+
+  /** The candidates for that role, in the order of the goal. */
+  List<NodeId> candidates(Role role) {
+    return goal.candidates().stream().filter(seat -> seat.role() == role).map(Seat::id).toList();
+  }
+
+  /** The candidates that are no members. */
+  public List<Member> outside() {
+    return goal.candidates().stream().filter(seat -> configuration.member(seat.id()).isEmpty())
+        .map(seat -> new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))
+        .toList();
+  }
+
+  /** Those of them that are to keep the log. */
+  List<NodeId> toAdd() {
+    return outside().stream().filter(seat -> seat.role().learns()).map(Member::id).toList();
+  }
+
+  /** The nodes without a vote that may take the place of a member with that role. */
+  List<NodeId> spares(Role role) {
+    List<NodeId> marked = outside().stream().filter(seat -> seat.role() == Role.AUXILIARY)
+        .map(Member::id).toList();
+    return role == Role.AUXILIARY && !marked.isEmpty() ? marked
+        : candidates(Role.ACCEPTOR).stream().filter(members(Role.LEARNER)::contains).toList();
+  }
+
+  /** The members that the goal does not want in that role. */
+  List<NodeId> unwanted(Role role) {
+    List<NodeId> ids = new ArrayList<>(members(role));
+    ids.removeAll(candidates(Role.ACCEPTOR));
+    ids.removeAll(candidates(role));
+    return role == Role.AUXILIARY && candidates(role).isEmpty() ? List.of() : ids;
+  }
+
+  /** How many acceptors are missing; negative if there are too many. */
+  int shortage() {
+    return goal.acceptors() - members(Role.ACCEPTOR).size();
+  }
+
+  /** These members or candidates get that role, with the stores that they have then. */
+  Roster with(List<NodeId> ids, Role role) {
+    List<Member> members = new ArrayList<>(configuration.members());
+    outside().stream().filter(seat -> ids.contains(seat.id())).forEach(members::add);
+    Incarnation store = role.votes() ? Incarnation.PRESENT : Incarnation.FIRST_STORE;
+    members.replaceAll(member -> ids.contains(member.id())
+        ? new Member(member.id(), store, member.acceptor(), role) : member);
+    return new Roster(goal, configuration.members(members));
+  }
+
+  Roster without(List<NodeId> ids) {
+    return new Roster(goal, configuration.members(
+        configuration.members().stream().filter(member -> !ids.contains(member.id())).toList()));
+  }
+
+  /** Whether a change to that configuration does what is up to the goal. */
+  public boolean isOverruledBy(Configuration other) {
+    return !goal.isNone() && Stream.of(Role.ACCEPTOR, Role.LEARNER)
+        .anyMatch(role -> !members(role).equals(new Roster(goal, other).members(role)));
+  }
+
+  /** Each difference from the goal, as a sentence. */
+  public List<String> gaps(Predicate<NodeId> isAway) {
+    List<String> gaps = new ArrayList<>();
+    if (shortage() != 0) {
+      gaps.add("there are " + members(Role.ACCEPTOR).size() + " acceptors instead of "
+          + goal.acceptors());
+    }
+    for (Role role : List.of(Role.ACCEPTOR, Role.AUXILIARY, Role.LEARNER)) {
+      String the = "the " + role.name().toLowerCase(Locale.ROOT) + " ";
+      unwanted(role).forEach(id -> gaps.add(the + id + " has yet to give up that role"));
+      members(role).stream().filter(isAway).forEach(id -> gaps.add(the + id + (role.votes()
+          ? " does not vote, and a spare candidate takes its place after "
+              + goal.replaceAfter().toSeconds() + " s"
+          : " does not answer: start it, or take it out of the goal")));
+    }
+    for (Seat seat : goal.candidates()) {
+      Optional<Member> member = configuration.member(seat.id());
+      if (member.isEmpty() && seat.role().learns()) {
+        gaps.add("the candidate " + seat + " is no member yet: start it if it does not run");
+      } else if (member.filter(now -> !now.acceptor().equals(seat.acceptor())).isPresent()) {
+        gaps.add(seat.id() + " has the address " + member.get().displayAddress()
+            + ": correct the goal, or move it with 'synod members replace'");
+      }
+    }
+    return gaps;
+  }
+}

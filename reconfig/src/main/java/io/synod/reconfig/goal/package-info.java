@@ -1,0 +1,7 @@
+/**
+ * The way from a configuration to a goal for the members, as pure functions. {@code automatic}
+ * collects the facts, and has the steps made.
+ *
+ * <p>May use {@code rules}.
+ */
+package io.synod.reconfig.goal;
