@@ -5,6 +5,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ public sealed interface Change {
   /**
    * A node takes the place of a member. If it has the member's own id, either the member moves to
    * another address, or the store that answers under the id at the time of the change gets the
-   * vote, as after the loss of a disk.
+   * vote, as after the loss of a disk. Otherwise it is a new node or a learner.
    */
   record Replace(NodeId old, Seat seat) implements Change {
     /** Refuses a missing part. */
@@ -92,9 +93,10 @@ public sealed interface Change {
     public Configuration applyTo(Configuration before) {
       List<Member> members = new ArrayList<>(before.members());
       members.remove(named(before, old));
-      if (!seat.id().equals(old) && before.member(seat.id()).isPresent()) {
+      members.removeIf(spare -> spare.id().equals(seat.id()) && spare.role() == Role.LEARNER);
+      if (members.stream().anyMatch(member -> member.id().equals(seat.id()))) {
         throw new IllegalArgumentException(seat.id() + " is already a member and cannot replace "
-            + old + "; use 'remove " + old + "' instead");
+            + old + " as well; name a learner, or start a new node");
       }
       members.add(seat.id().equals(old) ? seat.member() : seat.member(before));
       return before.members(members);

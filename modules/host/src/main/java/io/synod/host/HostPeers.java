@@ -9,6 +9,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Liveness;
+import io.synod.retransmission.AddressTurns;
 import io.synod.retransmission.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -215,13 +216,9 @@ final class HostPeers {
     return peer.silence >= timeout;
   }
 
-  /**
-   * A silent host may have moved to the address in this host's file, or that file may be out of
-   * date. So both addresses get their turn, each long enough for a connection and an answer.
-   */
   private PeerAddress addressToCall(NodeId name, Peer peer) {
-    long turn = peer.silence / (2 * timeout + context.environment().longestPause().toNanos());
-    return turn % 2 == 0 ? peer.address : context.founders().getOrDefault(name, peer.address);
+    return new AddressTurns(2 * timeout + context.environment().longestPause().toNanos())
+        .after(peer.silence, peer.address, context.founders().getOrDefault(name, peer.address));
   }
 
   private void publish() {

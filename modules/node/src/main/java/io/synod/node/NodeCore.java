@@ -142,6 +142,7 @@ public final class NodeCore implements MessageHandler {
     concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
     around.concerns().accept(concerns);
     settings.reportTo(concerns);
+    concerns.warning(peers.addresses()::warning, "the stored addresses are right again");
     concerns.warning(members.goal()::warning, "the members wait for no goal any more");
   }
 
@@ -326,6 +327,7 @@ public final class NodeCore implements MessageHandler {
     replication.checks().check();
     supply.check();
     health.diagnosis().check();
+    peers.addresses().check();
     peers.connected().check(store.isFounding());
     if (peers.connected().lacksLeader()) {
       peers.eras().askMaster(events.to(members::onActivated));

@@ -1,6 +1,7 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.model.NodeId;
 import java.util.Optional;
 
 /** Who wants a change of configuration, as the {@link ReconfigurationCoordinator} sees it. */
@@ -24,6 +25,11 @@ public interface ChangeRequest {
 
   default Kind kind() {
     return Kind.REQUESTED;
+  }
+
+  /** Whether that node has received the request. It tries a new address of the leader. */
+  default boolean comesFrom(NodeId node) {
+    return false;
   }
 
   /** What the request waits for; empty if the change may continue. */

@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 /**
  * The members of a requested configuration whose store has no vote in the active one. They learn
  * the log first, and the change is proposed only when they have caught up, so that they cannot
- * delay the service. If a member is to vote with its current store, it must have sent a message
- * since the request; an earlier message may have come from a store that is now lost.
+ * delay the service. Whoever gets a vote or another address must answer there after the request:
+ * an earlier message may have come from a store that is now lost.
  */
 final class JoiningMembers {
   /**
@@ -32,13 +32,15 @@ final class JoiningMembers {
   private final ActiveConfiguration tracker;
   private final Configuration active;
   private final Configuration wanted;
+  private final ChangeRequest.Kind kind;
   private final LongSupplier sinceNanos;
   private final ArrayDeque<InstanceId> decided = new ArrayDeque<>();
 
   /** {@code sinceNanos} returns the time since the change was requested. */
   JoiningMembers(
       TotalOrderBroadcast broadcast, ActiveConfiguration tracker, Configuration active,
-      Configuration wanted, LongSupplier sinceNanos) {
+      Configuration wanted, ChangeRequest.Kind kind, LongSupplier sinceNanos) {
+    this.kind = kind;
     this.broadcast = broadcast;
     this.tracker = tracker;
     this.active = active;
@@ -54,7 +56,7 @@ final class JoiningMembers {
   void invite() {
     tracker.invite(wanted.ids());
     tracker.reachable(wanted);
-    wanted.ids().stream().filter(this::isNew).forEach(this::ask);
+    wanted.ids().stream().filter(id -> isNew(id) || hasLostVote(id)).forEach(this::ask);
   }
 
   /** Only a member that is to keep the log is invited to copy it. */
@@ -91,15 +93,24 @@ final class JoiningMembers {
 
   private boolean heardSince(Member member) {
     return tracker.detector().hasReportedSince(member.id(), sinceNanos.getAsLong())
-        && !isNotAtNewAddress(member);
+        && isReached(member);
   }
 
-  /** A member sends its reports from wherever it is, so they do not prove its new address. */
-  private boolean isNotAtNewAddress(Member member) {
-    return member.isProcess()
-        && active.member(member.id()).filter(was -> !was.acceptor().equals(member.acceptor()))
-            .isPresent()
-        && !tracker.isReached(member.id(), sinceNanos.getAsLong());
+  /** A member sends its reports from wherever it is, so they do not prove its address. */
+  private boolean isReached(Member member) {
+    return !member.isProcess() || !kind.asksMembers()
+        || tracker.isReached(member.id(), sinceNanos.getAsLong());
+  }
+
+  /** Whether that member gets another address. */
+  boolean moves(NodeId id) {
+    return active.member(id).flatMap(was -> wanted.member(id)
+        .filter(will -> !will.acceptor().equals(was.acceptor()))).isPresent();
+  }
+
+  /** Only a new learner may start later, because nothing depends on it. */
+  private boolean mustAnswer(Member member) {
+    return moves(member.id()) || matters(member) && (isNew(member.id()) || takesPresent(member));
   }
 
   /** Whether the node is not a member yet, has a new store, or gets a new role. */
@@ -111,7 +122,12 @@ final class JoiningMembers {
     Role was = member.get().role();
     boolean promoted = wanted.member(id).map(Member::role).filter(will ->
         will.votes() && !was.votes() || will.learns() && !was.learns()).isPresent();
-    return promoted || tracker.isWithoutVote(member.get());
+    // A new store that has fallen silent again must not hold up a change that does not name it.
+    return promoted || hasLostVote(id) && (takesPresent(id) || tracker.detector().isAlive(id));
+  }
+
+  private boolean hasLostVote(NodeId id) {
+    return active.member(id).filter(tracker::isWithoutVote).isPresent();
   }
 
   /** Called regularly: asks the members that are behind for their progress. */
@@ -131,17 +147,16 @@ final class JoiningMembers {
     return late(decided.peek()).isEmpty();
   }
 
-  /** Whether the change must wait for this member. */
-  private static boolean wanted(Member member) {
+  private static boolean matters(Member member) {
     return member.role().votes() || member.role().leads();
   }
 
   private List<NodeId> late(InstanceId least) {
     List<NodeId> late = new ArrayList<>();
     for (Member member : wanted.members()) {
-      boolean must = wanted(member) && isNew(member.id());
+      boolean must = matters(member) && isNew(member.id());
       boolean behind = member.role().leads() && tracker.decided(member.id()).before(least);
-      boolean unheard = wanted(member) && takesPresent(member) && !heardSince(member);
+      boolean unheard = mustAnswer(member) && !heardSince(member);
       if (unheard || must && (tracker.store(member.id()).isEmpty() || behind)) {
         late.add(member.id());
       }
@@ -152,8 +167,8 @@ final class JoiningMembers {
   /** Members that are gone, or do not answer at their new address. */
   List<Member> unheard() {
     return wanted.members().stream()
-        .filter(m -> wanted(m) && (takesPresent(m) || isNew(m.id()))
-            && (tracker.detector().isGone(m.id(), sinceNanos.getAsLong()) || isNotAtNewAddress(m)))
+        .filter(m -> mustAnswer(m)
+            && (tracker.detector().isGone(m.id(), sinceNanos.getAsLong()) || !isReached(m)))
         .toList();
   }
 
@@ -162,7 +177,7 @@ final class JoiningMembers {
     InstanceId least = decided.peek();
     List<String> each = new ArrayList<>();
     for (NodeId id : late(least)) {
-      boolean heard = wanted.member(id).filter(m -> !takesPresent(m) || heardSince(m)).isPresent();
+      boolean heard = wanted.member(id).filter(this::heardSince).isPresent();
       each.add(broadcast.progressOf(id).filter(report -> heard).map(NodeProgress::decided)
           .map(d -> id + " has learned up to instance " + d + " of " + broadcast.decided())
           .orElse("no message from " + id + " yet"));

@@ -285,7 +285,9 @@ public final class ReconfigurationClient {
   }
 
   private ChangeOutcome overdue(Ask ask) {
-    String why = wrongAddress(ask).or(problem).orElse("the leader does not answer");
+    String why = wrongAddress(ask).or(problem).orElse("the leader does not answer")
+        + moved(context.self(), ask).map(self -> ". The leader answers at the new address: does "
+            + self.id() + " listen at " + self.displayAddress() + "?").orElse("");
     return ask.released()
         ? new ChangeOutcome.Indeterminate(
             "it was proposed, but no leader reported the outcome in time: " + why)
@@ -360,11 +362,15 @@ public final class ReconfigurationClient {
 
   /** A leader tries the new addresses of the others, but cannot try its own. */
   private boolean isAtWantedAddress(NodeId leader, Ask ask) {
-    Optional<Member> moved = ask.message.wanted().member(leader)
-        .filter(wanted -> configurations.activeConfiguration().member(leader)
-            .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
+    Optional<Member> moved = moved(leader, ask);
     moved.ifPresent(member -> redirect(ask, member));
     return moved.isEmpty() || ask.redirect.map(this::isReached).orElse(true);
+  }
+
+  private Optional<Member> moved(NodeId id, Ask ask) {
+    return ask.message.wanted().member(id)
+        .filter(wanted -> configurations.activeConfiguration().member(id)
+            .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
   }
 
   private void answer(NodeId to, ChangeSignal question, Signal signal) {

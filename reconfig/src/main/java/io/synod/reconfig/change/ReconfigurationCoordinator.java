@@ -29,13 +29,13 @@ import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Runs changes of configuration at the leader, one at a time: new members catch up first, then the
@@ -100,7 +100,7 @@ public final class ReconfigurationCoordinator {
 
     Change(Configuration wanted, Era expected, ChangeRequest request) {
       this.joiningMembers = new JoiningMembers(broadcast, tracker,
-          configurations.known(expected).orElse(wanted), wanted, this::since);
+          configurations.known(expected).orElse(wanted), wanted, request.kind(), this::since);
       this.expected = expected;
       this.makes = expected.next();
       this.begun = context.clock().nanos();
@@ -370,12 +370,11 @@ public final class ReconfigurationCoordinator {
     List<Member> unheard = change.since() < GONE_NANOS
         ? List.of() : change.joiningMembers.unheard();
     if (!unheard.isEmpty()) {
-      end(change, refusal(unheard));
+      end(change, ChangeText.refusal(unheard, whySilent));
     } else if (lacks.isEmpty() && changesNothing(change)) {
       refuseSame(change);
     } else if (change.doing.isEmpty()) {
-      successorIfLeaderLeaves(change).ifPresentOrElse(
-          successor -> transferLeadership(change, successor), () -> prepareAuthority(change));
+      proposeOrHandOver(change);
     } else if (change.overdue() || change.since() >= GONE_NANOS
         && change.joiningMembers.ready() && obstacle(change).isPresent()) {
       end(change, new ChangeOutcome.Refused("not in time: " + change.doing));
@@ -482,27 +481,30 @@ public final class ReconfigurationCoordinator {
             "the initial members have not all met yet: start " + founders + ", or remove them");
   }
 
-  /**
-   * If the change removes the leader, selects a remaining member that should lead first, if there
-   * is one.
-   */
-  private Optional<NodeId> successorIfLeaderLeaves(Change change) {
+  /** Another member makes a change that removes this node, or whose address nobody has tried. */
+  private void proposeOrHandOver(Change change) {
+    NodeId self = context.self();
     Configuration wanted = change.joiningMembers.wanted();
-    if (wanted.mayLead(context.self()) || !change.before.mayLead(context.self())) {
-      return Optional.empty();
+    List<Member> others = change.before.members().stream()
+        .filter(m -> !m.id().equals(self) && m.role().learns() && answers(m.id())).toList();
+    boolean leaves = !wanted.mayLead(self) && change.before.mayLead(self);
+    boolean untried = change.joiningMembers.moves(self) && change.request.comesFrom(self)
+        && !others.isEmpty();
+    Optional<NodeId> successor = others.stream()
+        .filter(m -> m.role().leads() && wanted.mayLead(m.id()) && !tracker.isWithoutVote(m))
+        .map(Member::id).filter(configurations.activeConfiguration()::mayLead)
+        .max(Comparator.comparing(tracker::decided));
+    if (successor.isPresent() && (leaves || untried && rules().node().fixedLeader().isEmpty())) {
+      context.log().info("handing leadership to " + successor.get() + ", because the change "
+          + (leaves ? "removes" : "moves") + " this node");
+      election.transferTo(successor.get());
+      end(change, new ChangeOutcome.NotLeader(successor));
+    } else if (untried) {
+      end(change, new ChangeOutcome.Refused(
+          self + " cannot try its own new address: send this request to " + others.get(0).id()));
+    } else {
+      prepareAuthority(change);
     }
-    List<NodeId> staying = new ArrayList<>(change.before.ids());
-    staying.removeIf(id -> !wanted.mayLead(id) || !change.before.mayLead(id)
-        || !configurations.activeConfiguration().mayLead(id)
-        || !answers(id) || tracker.isWithoutVote(change.before.member(id).orElseThrow()));
-    return staying.stream().max((a, b) -> tracker.decided(a).compareTo(tracker.decided(b)));
-  }
-
-  private void transferLeadership(Change change, NodeId successor) {
-    context.log().info("handing leadership to " + successor + ", because the change removes"
-        + " this node");
-    election.transferTo(successor);
-    end(change, new ChangeOutcome.NotLeader(Optional.of(successor)));
   }
 
   private void propose(Change change) {
@@ -562,35 +564,12 @@ public final class ReconfigurationCoordinator {
   }
 
   private void report(ChangeRequest request, Era era, ChangeOutcome outcome) {
-    context.log().info(sentence(era, outcome));
+    context.log().info(ChangeText.sentence(era, outcome));
     request.done(outcome);
-  }
-
-  private static String sentence(Era era, ChangeOutcome outcome) {
-    if (outcome instanceof ChangeOutcome.Active active) {
-      return "change of members finished: era " + active.era() + " has "
-          + active.configuration().ids() + (active.safeToStop().isEmpty() ? ""
-          : "; " + active.safeToStop() + " may be switched off");
-    } else if (outcome instanceof ChangeOutcome.Refused refused) {
-      return "change of members refused: " + refused.reason();
-    } else if (outcome instanceof ChangeOutcome.Indeterminate unknown) {
-      return "change of members not finished: " + unknown.reason();
-    }
-    return "change of members to era " + era + " is left to the next leader";
   }
 
   /** Sets what says why a node that runs cannot be heard. Set once, before the start. */
   public void explainSilenceWith(Function<NodeId, Optional<String>> reasons) {
     whySilent = reasons;
-  }
-
-  private ChangeOutcome refusal(List<Member> unheard) {
-    String places = unheard.stream().map(member -> member.id() + " at " + member.displayAddress())
-        .collect(Collectors.joining(", "));
-    String why = unheard.stream().flatMap(member -> whySilent.apply(member.id()).stream())
-        .findFirst().orElse("a new member, or one with a new store, must be running before the"
-            + " change; is it, as a node of this cluster?");
-    return new ChangeOutcome.Refused(
-        "no message from " + places + " for " + GONE_NANOS / 1_000_000_000 + " s: " + why);
   }
 }

@@ -52,6 +52,11 @@ final class RemoteRequest implements ChangeRequest {
   }
 
   @Override
+  public boolean comesFrom(NodeId node) {
+    return requester.equals(node);
+  }
+
+  @Override
   public String waitsFor() {
     long now = context.clock().nanos();
     if (configurations.decidedByLog()) {

@@ -191,9 +191,8 @@ class ReconfigurationCoordinatorTest {
     harness.advance(9_000);
     assertThat(outcomes).isEmpty();
     harness.advance(2_000);
-    assertThat(refusal()).isEqualTo("no message from n4 at n4:1 for 10 s: a new member, or one"
-        + " with a new store, must be running before the change; is it, as a node of this"
-        + " cluster?");
+    assertThat(refusal()).startsWith("no message from n4 at n4:1 for 10 s: a new member")
+        .contains("must be running before the change");
   }
 
   @Test

@@ -22,10 +22,11 @@ import java.util.Optional;
  * @param alarms connects the transport, the election and the register to the detector
  * @param disks who has space for commands
  * @param absent for whom passive acceptors keep no more votes
+ * @param addresses where they are called
  */
 public record Peers(
     ActiveConfiguration eras, Notices notices, ConnectedPeers connected, FailureDetector detector,
-    AlarmRelay alarms, MemberDisks disks, AbsentProcesses absent) {
+    AlarmRelay alarms, MemberDisks disks, AbsentProcesses absent, PeerAddresses addresses) {
   /** What the parts of the node above its peers know. The answers change nothing. */
   public interface Questions {
     /** The first store that this node has met under each id. */
@@ -45,11 +46,12 @@ public record Peers(
       PassiveAcceptors passives, Questions node) {
     Notices notices = new Notices(
         layers.context(), node::notice, layers.configurations()::activeConfiguration);
-    ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
-        layers.broadcast(), node::seenStores, notices::withoutVote, network::reach, passives);
     NodeContext context = layers.context();
     ConfigurationSource configurations = layers.configurations();
     FailureDetector detector = new FailureDetector(context, layers.broadcast());
+    PeerAddresses addresses = new PeerAddresses(context, configurations, network, detector);
+    ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
+        layers.broadcast(), node::seenStores, notices::withoutVote, addresses::reach, passives);
     ConnectedPeers connected = new ConnectedPeers(context, configurations, layers.election(),
         layers.broadcast(), eras, network, detector, node);
     AlarmRelay alarms =
@@ -58,6 +60,6 @@ public record Peers(
         layers.election(), layers.broadcast(), notices, detector, space);
     AbsentProcesses absent =
         new AbsentProcesses(context.self(), configurations, layers.broadcast(), eras, detector);
-    return new Peers(eras, notices, connected, detector, alarms, disks, absent);
+    return new Peers(eras, notices, connected, detector, alarms, disks, absent, addresses);
   }
 }

@@ -37,6 +37,7 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
         repaired(FaultKind.WRONG_BACKUP, data::restoreIntoMember),
         repaired(FaultKind.WRONG_ADDRESS, changes::giveWrongAddress),
         repaired(FaultKind.REFUSED_CHANGE, changes::askForTheImpossible),
+        repaired(FaultKind.REFUSED_CHANGE, new AdvisedChanges(this)::giveVote),
         repaired(FaultKind.MISSING_PLUGIN, changes::forgetPlugin));
   }
 

@@ -32,15 +32,15 @@ record WrongChanges(Site site) {
   void giveWrongAddress(SeededRandom random) {
     site.run().faults().happened(FaultKind.WRONG_ADDRESS);
     List<SimulatedNode> members = random.shuffled(site.console().members());
-    // The node that is asked has no way to try an address of its own.
     SimulatedNode asked = members.get(0);
-    NodeId moved = members.stream().skip(1).map(SimulatedNode::id)
-        .filter(id -> site.console().active().mayLead(id) && random.nextBoolean())
-        .findFirst().orElse(NEWCOMER);
-    PeerAddress address = random.nextInt(3) == 0 ? Addresses.of(asked.id()) : ELSEWHERE;
+    // A node that is alone has nobody who could try its address.
+    NodeId moved = members.stream().skip(site.console().replicas().size() > 1 ? 0 : 1)
+        .map(SimulatedNode::id).filter(id -> random.nextBoolean()).findFirst().orElse(NEWCOMER);
+    PeerAddress address = random.nextInt(3) == 0 && !moved.equals(asked.id())
+        ? Addresses.of(asked.id()) : ELSEWHERE;
     Seat seat = Seat.of(moved, address);
     Change change = site.console().active().member(moved)
-        .<Change>map(member -> new Change.Replace(moved, seat.as(member.role())))
+        .map(member -> moveTo(seat.as(member.role()), random))
         .orElse(new Change.Add(seat));
     if (random.nextBoolean()) {
       mustBeRefused(change, asked);
@@ -59,6 +59,12 @@ record WrongChanges(Site site) {
         other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
       }
     });
+  }
+
+  private Change moveTo(Seat seat, SeededRandom random) {
+    return random.nextBoolean() ? new Change.Replace(seat.id(), seat)
+        : new Change.SetMembers(site.console().active().members().stream()
+            .map(member -> member.id().equals(seat.id()) ? seat : Seat.of(member)).toList());
   }
 
   void askForTheImpossible(SeededRandom random) {
