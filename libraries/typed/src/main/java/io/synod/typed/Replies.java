@@ -39,7 +39,7 @@ public final class Replies {
       if (!(outcome instanceof Outcome.Applied applied) || !Codec.hasValue(applied.result())) {
         return CompletableFuture.failedFuture(e);
       }
-      return learn(applied.instance()).thenApply(obstacle -> {
+      return learn(applied.instance(), e).thenApply(obstacle -> {
         if (obstacle.isPresent()) {
           throw new CommandFailedException(
               Effect.APPLIED, null, e.getMessage() + ". " + obstacle.get().getMessage());
@@ -62,7 +62,7 @@ public final class Replies {
 
   /** Repeats a decoding that has failed, with the layout that the group has at that instance. */
   <R> CompletableFuture<R> again(InstanceId at, QueryFailedException first, Supplier<R> decoding) {
-    return learn(at).thenApply(obstacle -> {
+    return learn(at, first).thenApply(obstacle -> {
       if (obstacle.isPresent()) {
         throw new QueryFailedException(
             obstacle.get().kind(), first.getMessage() + ". " + obstacle.get().getMessage());
@@ -72,7 +72,11 @@ public final class Replies {
   }
 
   /** Completes with the reason if there is no layout. */
-  private CompletableFuture<Optional<QueryFailedException>> learn(InstanceId at) {
+  private CompletableFuture<Optional<QueryFailedException>> learn(
+      InstanceId at, RequestFailedException cause) {
+    if (types.later().isPresent() && Unknown.isCauseOf(cause)) { // no newer layout would help
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
     ReadMode mode = at.equals(InstanceId.NONE) ? ReadMode.LINEARIZABLE : ReadMode.STALE;
     return CompletableFuture.completedFuture(LayoutQuery.question(own))
         .thenCompose(question -> group.read(mode, at, question))

@@ -6,7 +6,15 @@ package io.synod.typed;
  * @param what names the record or constant, for the case that another field needs the value
  */
 record Unknown(String what) {
+  private static final String LACKING =
+      ", which this release of the application lacks: update this client";
+
   static String advice(String what) {
-    return "it has " + what + ", which this release of the application lacks: update this client";
+    return "it has " + what + LACKING;
+  }
+
+  /** Whether a decoding has failed at such a value, in a field that it cannot leave out. */
+  static boolean isCauseOf(RequestFailedException failure) {
+    return failure.getMessage().contains(LACKING);
   }
 }

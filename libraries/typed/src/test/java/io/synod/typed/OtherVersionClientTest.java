@@ -346,6 +346,16 @@ class OtherVersionClientTest {
   }
 
   @Test
+  void anAnswerThatNoSchemaMakesReadableCausesOneQuestion() {
+    server.machine().state().all.set(0, job(Two.Stage.LOST, Map.of()));
+    for (int i = 0; i < 3; i++) {
+      assertFails(() -> old.submit(new One.Add(OLD)), Kind.RESULT_LOST, "of Stage");
+      assertFails(() -> old.query(new One.All()), Kind.REFUSED, "of Stage");
+    }
+    assertThat(group.questions).isOne();
+  }
+
+  @Test
   void soDoesAMissingSchema() {
     group.layouts = any -> new ReadOutcome.Unavailable("no node");
     assertFails(() -> old.submit(new One.Add(OLD)), Kind.RESULT_LOST, "no node");
