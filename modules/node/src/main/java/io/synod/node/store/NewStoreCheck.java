@@ -22,6 +22,7 @@ import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
 import io.synod.retransmission.Retransmission;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class NewStoreCheck {
     this.remembered = remembered;
     this.events = events;
     this.founding = new Founding(context, network, this::proceed);
-    this.resend = new Retransmission(context.timers(), context.clock(), this::introduce);
+    this.resend = new Retransmission(context.timers(), context.clock(), this::introduceAgain);
   }
 
   void recover(DurableRecord record) {
@@ -183,7 +184,7 @@ final class NewStoreCheck {
     } else if (matters(context.self())) {
       founding.start();
       state = State.ASKING;
-      introduce();
+      introduce(initialQuorums.acceptors());
       proceed();
     }
   }
@@ -234,13 +235,24 @@ final class NewStoreCheck {
         || context.initialConfiguration().mayLead(id);
   }
 
-  private void introduce() {
-    for (NodeId peer : initialQuorums.acceptors()) {
-      if (!peer.equals(context.self()) && !answered.contains(peer)) {
+  private void introduce(Collection<NodeId> peers) {
+    for (NodeId peer : peers) {
+      if (!peer.equals(context.self())) {
         context.effects().sendNow(peer, new AnnounceStore(context.incarnation()));
         resend.start();
       }
     }
+  }
+
+  /** A founder that was removed may never answer. A later era can give this store its vote. */
+  private void introduceAgain() {
+    List<NodeId> awaited = initialQuorums.acceptors().stream()
+        .filter(peer -> !peer.equals(context.self()) && !answered.contains(peer))
+        .filter(peer -> !remembered || active.get().member(peer).isPresent()).toList();
+    if (awaited.isEmpty()) {
+      resend.stop();
+    }
+    introduce(awaited);
   }
 
   void onMessage(NodeId from, StoreCheckMessage message) {

@@ -72,6 +72,18 @@ class NewStoreCheckTest {
   }
 
   @Test
+  void aFounderThatWasRemovedIsNotAskedAgain() {
+    of(3).start();
+    harness.takeSent();
+    active = LayerHarness.members("n1", "n2");
+    harness.advance(5000);
+    assertThat(harness.takeSent()).extracting(LayerHarness.Sent::to).containsOnly(N2);
+    active = LayerHarness.members("n1", "n4");
+    harness.advance(5000);
+    assertThat(harness.timers()).isZero();
+  }
+
+  @Test
   void aStoreThatAnEraHasNamedIsNotConfirmedAsTheFirst() {
     NewStoreCheck check = of(3);
     check.start();
