@@ -61,6 +61,11 @@ public final class PeerSettings {
     Configuration active = configurations.activeConfiguration();
     for (NodeId peer : others()) {
       boolean idle = active.isAuxiliary(peer) || active.isAuxiliary(context.self());
+      // A late message of an earlier run would otherwise keep the common election going forever.
+      if (!idle && differences(peer).stream().map(Difference::key)
+          .anyMatch(NodeSettings.OF_ELECTION::contains)) {
+        answered.remove(peer);
+      }
       if (!idle || !answered.contains(peer) && !ofEarlierRelease.contains(peer)
           && hears.test(peer)) {
         tell(peer);

@@ -6,6 +6,7 @@ import static io.synod.testkit.fake.LayerHarness.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
@@ -13,6 +14,7 @@ import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
+import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
 import io.synod.api.message.StoreCheckMessage.LogState;
@@ -223,6 +225,21 @@ class SettingsAgreementTest {
         .containsExactly("file", "file", "rocksdb");
     core.onMessage(N2, ofPeer("synod.election", "omega"));
     assertThat(core.report().status().warning()).isEmpty();
+  }
+
+  @Test
+  void aPeerWithAnotherElectionIsAskedAgainBecauseItsMessageMayBeOld() {
+    journal.addAll(OLDER);
+    NodeCore core = start();
+    core.onMessage(N2, new ReplicationMessage.LogFormat(Feature.HIGHEST_LEVEL, false));
+    core.onMessage(N2, new RunningSettings(values, true, false));
+    core.onMessage(N2, ofPeer("synod.election", "lease"));
+    harness.takeSent();
+    harness.advance(1000);
+    assertThat(sends(RunningSettings.class)).isTrue();
+    core.onMessage(N2, new RunningSettings(values, true, false));
+    harness.advance(1000);
+    assertThat(sends(RunningSettings.class)).isFalse();
   }
 
   @Test
