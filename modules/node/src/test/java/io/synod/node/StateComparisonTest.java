@@ -159,8 +159,8 @@ class StateComparisonTest extends ComparingNodes {
 
     run(60_000);
 
-    assertThat(machine(N3).views).as("0.4 s each, of 1 % of this minute and a saved one")
-        .isEqualTo(2);
+    assertThat(machine(N3).views).as("0.4 s each, until 1 % of two minutes is spent")
+        .isEqualTo(3);
   }
 
   @Test

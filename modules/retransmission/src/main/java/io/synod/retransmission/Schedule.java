@@ -67,8 +67,6 @@ public enum Schedule {
   PROBE_MASTER(5 * WATCH),
   /** With a witness: {@code WitnessMarks} renews the mark of this store there. */
   RENEW_MARKS(SELDOM),
-  /** Every {@code synod.verify.every}, if set: the leader's {@code ComparisonSchedule} runs. */
-  VERIFY_STATES(0),
   /**
    * At a leader whose application listens for leadership: {@code Tenure} asks a quorum, unless a
    * host vouches for one. Follows {@code synod.replication.quorum-timeout}, also in sleep.

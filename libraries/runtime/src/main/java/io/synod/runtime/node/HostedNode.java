@@ -205,7 +205,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       replayed.run();
     }
     replica.started(node.core(), config.modules().get(Slot.ELECTION),
-        config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
+        config.modules().get(Slot.BROADCAST), plan.group(), composition.running(),
+        parts.budget().comparisons());
     share.follow(node.core());
     turn = node.turn(replica);
     NodeHandle handle = node.handle(shutdown,

@@ -8,7 +8,6 @@ import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.retransmission.Durations;
 import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,10 +27,6 @@ final class ComparisonSchedule {
   private static final long FIXED_COST_NANOS = Duration.ofMillis(5).toNanos();
   /** An estimate for a state that was never hashed, or has grown since. */
   private static final long NANOS_PER_BYTE = 20;
-  /** Unused time is saved for so long. */
-  private static final long SAVED_NANOS = Durations.SELDOM;
-  /** A group that quiesces may borrow so much, and pays it back while it rests. */
-  private static final long BORROWED_NANOS = 10 * Durations.SELDOM;
 
   private final NodeContext context;
   private final Applier applier;
@@ -48,7 +43,10 @@ final class ComparisonSchedule {
   private InstanceId compared = InstanceId.NONE;
   private List<NodeId> replicas = List.of();
   private long lastNanos;
-  private long paidUntil;
+  private ComparisonBudget budget;
+  /** A leader pays before it asks, so that the groups of a host do not spend the same time. */
+  private boolean isPaid;
+  private boolean isInHost;
   private Map<NodeId, String> lastMissing = new TreeMap<>();
 
   /** Why to compare, apart from commands; the most urgent one is last. */
@@ -64,31 +62,23 @@ final class ComparisonSchedule {
     this.members = members;
     this.everyNanos = context.settings().nanos(ReplicationSettings.VERIFY_EVERY);
     this.isFixed = context.settings().has(ReplicationSettings.VERIFY_EVERY);
+    this.budget = new ComparisonBudget(context.clock()::nanos);
   }
 
   void start() {
     startedAfter = applier.lastCommand();
     reason = startedAfter.equals(InstanceId.NONE) ? Reason.NONE : Reason.NEW_STATE;
     lastNanos = now();
-    paidUntil = lastNanos - SAVED_NANOS;
-    if (isFixed && everyNanos > 0) {
-      Schedule.VERIFY_STATES.next(context.timers(), everyNanos, this::atFixedRate);
-    }
   }
 
-  private void atFixedRate() {
-    long now = now();
-    if (now - lastNanos >= everyNanos) {
-      lastNanos = now;
-      if (!verifier.isBusy() && verifier.leads()) {
-        verifier.verify(result -> {
-          if (result.verdict() == StateComparison.Verdict.INCOMPLETE) {
-            context.log().warn(result.describe());
-          }
-        }, failure -> context.log().warn(failure.getMessage()));
-      }
-    }
-    Schedule.VERIFY_STATES.next(context.timers(), lastNanos + everyNanos - now, this::atFixedRate);
+  /** Only commands then cause comparisons, because the restart of a host wakes all its groups. */
+  void runsInHost(ComparisonBudget shared) {
+    budget = shared;
+    isInHost = true;
+  }
+
+  boolean isInHost() {
+    return isInHost;
   }
 
   /** A peer has replayed its log or restored a snapshot. */
@@ -117,37 +107,48 @@ final class ComparisonSchedule {
     compared = applier.instance();
     replicas = List.copyOf(members.get());
     lastNanos = now();
-  }
-
-  /** Counts the cost of a comparison. */
-  void ended() {
-    long saved = Math.max(-BORROWED_NANOS, now() - paidUntil - price());
-    paidUntil = now() - Math.min(saved, SAVED_NANOS);
-  }
-
-  /** Called every second. {@code afterRestarts}: whether a restart alone is a reason. */
-  void check(boolean afterRestarts) {
-    boolean hasReason = reason != Reason.NONE && afterRestarts || hasChanged();
-    if (isUrgent() || hasReason && now() - lastNanos >= everyNanos && isWorthIt(0)) {
-      compare();
+    if (!isPaid) {
+      budget.pay(price());
     }
+    isPaid = false;
+  }
+
+  /** Called every second. */
+  void check() {
+    boolean hasReason = isFixed || reason != Reason.NONE && !isInHost || hasChanged();
+    long nearest = everyNanos - Schedule.WATCH_NODE.nanos() / 2; // of these calls
+    compareIf(hasReason && everyNanos > 0 && now() - lastNanos >= nearest);
   }
 
   /** The group is about to quiesce, so this may be the last chance for long. */
   void beforeRest() {
-    if (isUrgent() || hasChanged() && isWorthIt(BORROWED_NANOS)) {
-      compare();
+    compareIf(!isFixed && hasChanged());
+  }
+
+  /** After a failure the reason stays, and the status says why the log stands still. */
+  private void compareIf(boolean isDue) {
+    boolean isWanted = isUrgent() || isDue && verifier.leads() && (isFixed || isWorthIt());
+    if (!isWanted || verifier.isBusy() || !verifier.isPossible()) {
+      return;
     }
+    if (isFixed || own.areOffered() && (isUrgent() || pays())) {
+      verifier.verify(this::logGaps, failure -> {});
+    }
+  }
+
+  private boolean pays() {
+    isPaid = isPaid || budget.tryToPay(price());
+    return isPaid;
   }
 
   private boolean isUrgent() {
     return reason == Reason.MAY_BE_REPAIRED || reason == Reason.RESULTS_DIFFER && verifier.leads();
   }
 
-  /** On a full disk, the view would keep deleted files. */
-  private boolean isWorthIt(long credit) {
-    return !isFixed && verifier.leads() && (members.get().size() > 1 || hasLostMember())
-        && now() - paidUntil + credit >= price() && !snapshots.isDiskFull();
+  /** A restart ends a debt, so a large state waits first. A view would keep a full disk full. */
+  private boolean isWorthIt() {
+    return (members.get().size() > 1 || hasLostMember()) && !snapshots.isDiskFull()
+        && now() - lastNanos + ComparisonBudget.SAVED_NANOS >= price();
   }
 
   private boolean hasChanged() {
@@ -160,22 +161,17 @@ final class ComparisonSchedule {
     return !members.get().containsAll(replicas);
   }
 
-  /** The time that pays for one comparison. The groups of a host share one processor. */
+  /** The time that pays for one comparison. */
   private long price() {
     long bytes = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
     long cost = FIXED_COST_NANOS + Math.max(own.usualNanos(), bytes * NANOS_PER_BYTE);
-    return (long) (PART_OF_TIME * (cost / snapshots.logShare()));
+    return PART_OF_TIME * cost;
   }
 
-  /** After a failure the reason stays, and the status says why the log stands still. */
-  private void compare() {
-    if (!verifier.isBusy() && verifier.isPossible() && own.areOffered()) {
-      verifier.verify(this::logNewGaps, failure -> {});
-    }
-  }
-
-  private void logNewGaps(StateComparison result) {
-    if (!result.missing().isEmpty() && !result.missing().equals(lastMissing)) {
+  private void logGaps(StateComparison result) {
+    if (isFixed && result.verdict() == StateComparison.Verdict.INCOMPLETE) {
+      context.log().warn(result.describe());
+    } else if (!result.missing().isEmpty() && !result.missing().equals(lastMissing)) {
       context.log().info(result.describe());
     }
     lastMissing = result.missing();

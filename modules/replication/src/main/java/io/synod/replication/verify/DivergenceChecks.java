@@ -8,7 +8,6 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Divergence;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.replication.StateComparison;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.ResultHashes;
 import io.synod.replication.limits.ReplicationSettings;
@@ -35,16 +34,15 @@ public final class DivergenceChecks {
   private final ComparisonSchedule schedule;
   private final StateVerdict verdict;
   private final Optional<ResultComparison> results;
-  private boolean isInHost;
 
   /** Before the first value is applied. {@code records} keep the verdict. */
   public DivergenceChecks(NodeContext context, Applier applier, LeaderForwarder forwarder,
       Supplier<Collection<NodeId>> members, Snapshots snapshots, PluginRecords records) {
     this.applier = applier;
     this.own = new OwnHashes(context, applier, snapshots);
-    this.verifier = new StateVerifier(context, applier, forwarder, members, own, this::ended);
-    this.schedule = new ComparisonSchedule(context, applier, verifier, own, snapshots, members);
     this.verdict = new StateVerdict(context, records);
+    this.verifier = new StateVerifier(context, applier, forwarder, members, own, verdict::add);
+    this.schedule = new ComparisonSchedule(context, applier, verifier, own, snapshots, members);
     if (context.settings().get(ReplicationSettings.VERIFY_RESULTS)) {
       ResultHashes hashes = new ResultHashes(
           () -> Math.min(RESULT_BYTES, snapshots.logMemory() / PART_OF_LOG_MEMORY));
@@ -67,11 +65,6 @@ public final class DivergenceChecks {
     checkRepair();
   }
 
-  private void ended(StateComparison result) {
-    schedule.ended();
-    verdict.add(result);
-  }
-
   /** The snapshot of a peer has replaced the state. */
   public void installed(InstanceId snapshot) {
     verdict.replaced(snapshot);
@@ -90,14 +83,14 @@ public final class DivergenceChecks {
   public void check() {
     if (Feature.RESULT_COMPARISON.isIn(applier.logFormat())
         && !applier.lastCommand().equals(InstanceId.NONE)) {
-      results.ifPresent(comparison -> comparison.report(!isInHost));
+      results.ifPresent(comparison -> comparison.report(!schedule.isInHost()));
     }
-    schedule.check(!isInHost);
+    schedule.check();
   }
 
   /** Only commands then cause checks, because the restart of a host wakes all its groups. */
-  public void runsInHost() {
-    isInHost = true;
+  public void runsInHost(ComparisonBudget budget) {
+    schedule.runsInHost(budget);
   }
 
   /** The group is about to quiesce. This may begin a comparison, for which it must stay awake. */

@@ -6,6 +6,7 @@ import io.synod.api.storage.ForwardingStorage;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.replication.verify.ComparisonBudget;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.monitor.HeapWatch;
@@ -42,6 +43,7 @@ public final class HostBudget {
       (int) Math.min(Integer.MAX_VALUE, Math.max(2 * LARGEST_REPLAY, HeapShare.ofQueues())));
   private final ArchiveBudget logFiles;
   private final ReclaimThreads reclaimThreads = new ReclaimThreads();
+  private final ComparisonBudget comparisons = new SharedComparisons();
   private final DiskSpace forStatesInHeap;
   private final DiskSpace forStatesOnDisk;
   /** The one with the largest reserve that a replica has asked for. */
@@ -82,6 +84,11 @@ public final class HostBudget {
       strictest = forStatesOnDisk;
     }
     return new DiskSpace(self, stateOnDisk ? forStatesOnDisk : forStatesInHeap);
+  }
+
+  /** The time in which all replicas compare their states. */
+  public ComparisonBudget comparisons() {
+    return comparisons;
   }
 
   /** Adds a replica. {@code turn} gives its loop a turn, which does not wake it. */
@@ -139,6 +146,22 @@ public final class HostBudget {
       log.leave();
       ownMessages.close();
       ownRequests.close();
+    }
+  }
+
+  private static final class SharedComparisons extends ComparisonBudget {
+    SharedComparisons() {
+      super(System::nanoTime);
+    }
+
+    @Override
+    public synchronized boolean tryToPay(long price) {
+      return super.tryToPay(price);
+    }
+
+    @Override
+    public synchronized void pay(long price) {
+      super.pay(price);
     }
   }
 

@@ -17,6 +17,7 @@ import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.limits.SkippedCommand;
+import io.synod.replication.verify.ComparisonBudget;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.node.Failures;
@@ -45,6 +46,7 @@ final class RunningHost implements HostContext.Environment {
   private final HostWorld world;
   private final SimulatedHost host;
   private final SimulatedLoop loop;
+  private final ComparisonBudget comparisons;
   private final HostGateway clients;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private final SimulatedTransport transport;
@@ -71,9 +73,14 @@ final class RunningHost implements HostContext.Environment {
   RunningHost(HostWorld world, SimulatedHost host) {
     this.world = world;
     this.host = host;
+    this.comparisons = new ComparisonBudget(host.clock()::nanos);
     this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
     this.clients = new HostGateway(world, this);
+  }
+
+  ComparisonBudget comparisons() {
+    return comparisons;
   }
 
   void boot(RandomGenerator random) {

@@ -140,7 +140,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
           new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
     }
     replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
-        era -> world.shapes.running(plan.shape(), era));
+        era -> world.shapes.running(plan.shape(), era), host.comparisons());
   }
 
   private NodeInputs inputs() throws IOException {
