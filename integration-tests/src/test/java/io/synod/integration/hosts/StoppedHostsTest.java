@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
+import io.synod.api.replication.StateMachine;
 import io.synod.examples.embedding.Counter;
 import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
@@ -15,6 +16,7 @@ import io.synod.runtime.host.StoppedHosts;
 import io.synod.runtime.host.SurvivingGroup;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,6 +121,28 @@ class StoppedHostsTest {
       assertThat(group.isComplete()).isEqualTo(complete);
       assertRestoredWith(count, group);
     }
+  }
+
+  @Test
+  void anotherStateMachineReadsNoGroupUnlessItWasRenamed() throws Exception {
+    HostBuilder other = reader().machines(group -> renamed());
+    try (StoppedHosts stopped = other.readStopped(List.of(old.data(1)))) {
+      SurvivingGroup group = stopped.read("multi-paxos");
+      assertThat(group.hasData()).isFalse();
+      assertThat(group.problems()).singleElement().asString().contains(Counter.class.getName());
+    }
+    try (StoppedHosts stopped = reader().machines(group -> renamed())
+        .set("synod.recover.written-by", Counter.class.getName())
+        .readStopped(List.of(old.data(1)))) {
+      assertRestoredWith(3, stopped.read("multi-paxos"));
+    }
+  }
+
+  /** A counter of another class. */
+  private static StateMachine renamed() {
+    Counter counter = new Counter();
+    return (StateMachine) Proxy.newProxyInstance(Counter.class.getClassLoader(),
+        new Class<?>[] {StateMachine.class}, (self, call, values) -> call.invoke(counter, values));
   }
 
   @Test

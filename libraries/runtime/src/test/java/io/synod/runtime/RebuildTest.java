@@ -83,12 +83,15 @@ class RebuildTest {
 
   private void start(String name) throws Exception {
     machines.put(name, new Counter());
-    nodes.put(name, Synod.node().set("synod.node", name).set("synod.cluster", "rebuild")
+    nodes.put(name, builder(name).stateMachine(machines.get(name)).start());
+  }
+
+  private NodeBuilder builder(String name) {
+    return Synod.node().set("synod.node", name).set("synod.cluster", "rebuild")
         .set("synod.members", MEMBERS).set("synod.transport", "local")
         .set("synod.listen", "localhost:" + name.substring(1))
         .set("synod.broadcast.retain-bytes", "0")
-        .set("synod.data", directory.resolve(name).toString())
-        .stateMachine(machines.get(name)).start());
+        .set("synod.data", directory.resolve(name).toString());
   }
 
   private static <T> T get(CompletionStage<T> stage) {
@@ -121,6 +124,18 @@ class RebuildTest {
   @AfterEach
   void stop() {
     nodes.values().forEach(Node::kill);
+  }
+
+  @Test
+  void aWrongStateFoundsANewClusterOnlyOnRequest() throws Exception {
+    String wrong = spoilLeader();
+    nodes.values().forEach(Node::close);
+
+    assertThatThrownBy(builder(wrong).stateMachine(new Counter())::readStopped)
+        .hasMessageContainingAll("differed", "synod.recover.outvoted=true");
+    builder(otherThan(wrong)).stateMachine(new Counter()).readStopped().close();
+    builder(wrong).set("synod.recover.outvoted", "true").stateMachine(new Counter())
+        .readStopped().close();
   }
 
   @Test

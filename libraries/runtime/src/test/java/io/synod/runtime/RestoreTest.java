@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.Outcome;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +89,28 @@ class RestoreTest {
         return in.readAllBytes();
       }
     }
+  }
+
+  @Test
+  void onlyTheClassOfTheLastStartReadsAStoreUnlessItWasRenamed() throws Exception {
+    node("old").stateMachine(new CountingMachine()).start().close();
+    UnaryOperator<StateMachine> decorated = inner -> new ForwardingStateMachine() {
+      @Override
+      protected StateMachine inner() {
+        return inner;
+      }
+    };
+    try (Node node = node("old").stateMachine(decorated.apply(new Tokens())).start()) {
+      commandToken(node);
+      node.snapshot().toCompletableFuture().get();
+    }
+
+    node("old").readStopped().close();
+    assertThatThrownBy(
+        node("old").stateMachine(decorated.apply(new CountingMachine()))::readStopped)
+        .hasMessageContaining("synod.recover.written-by=" + Tokens.class.getName());
+    node("old").set("synod.recover.written-by", Tokens.class.getName())
+        .stateMachine(new CountingMachine()).readStopped().close();
   }
 
   @Test

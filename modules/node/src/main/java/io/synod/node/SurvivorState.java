@@ -12,6 +12,7 @@ import io.synod.api.model.Vote;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.api.storage.SnapshotInfo;
 import io.synod.reconfig.rules.QuorumTraits;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,12 @@ public final class SurvivorState {
   private static Era after(KnownConfigurations eras) {
     List<Era> known = new ArrayList<>(eras.configurations().keySet());
     return Era.max(known.get(known.size() - 1), eras.latestDecided().next()).next();
+  }
+
+  /** After the replay: whether its state comes from one that differed from that of a majority. */
+  public boolean isOutvoted() {
+    return !core.replication().checks().isSound(
+        layers.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE));
   }
 
   /** The level of the log that has been applied. */

@@ -33,7 +33,17 @@ public record Survivors(List<Store> stores) {
   }
 
   /** The store of a stopped member, after it has applied all that it knows to be decided. */
-  public record Store(NodeId id, Incarnation incarnation, DurableRecord.Checkpoint content) {
+  public record Store(NodeId id, Incarnation incarnation, DurableRecord.Checkpoint content,
+      boolean isSound) {
+    public Store(NodeId id, Incarnation incarnation, DurableRecord.Checkpoint content) {
+      this(id, incarnation, content, true);
+    }
+
+    /** The same store, of which only the votes are used. */
+    public Store withoutState() {
+      return new Store(id, incarnation, content, false);
+    }
+
     /** False for an auxiliary, and for a new member that has not copied the data yet. */
     private boolean hasState() {
       return content.eras().configurations().values().stream().noneMatch(c -> c.isAuxiliary(id))
@@ -42,9 +52,9 @@ public record Survivors(List<Store> stores) {
     }
   }
 
-  /** The store with the longest decided log; empty if none has a state. */
+  /** The first store with the longest decided log; empty if none has a state. */
   public Optional<Store> furthest() {
-    return stores.stream().filter(Store::hasState)
+    return stores.stream().filter(Store::isSound).filter(Store::hasState)
         .max(Comparator.comparing(store -> store.content().decided()));
   }
 
@@ -66,7 +76,8 @@ public record Survivors(List<Store> stores) {
   public long missing() {
     InstanceId forgottenBelow = contents().map(DurableRecord.Checkpoint::firstVote)
         .reduce(decided().next(), InstanceId::max);
-    InstanceId decidedBelow = contents().map(DurableRecord.Checkpoint::decidedBelow)
+    InstanceId decidedBelow = contents()
+        .map(content -> InstanceId.max(content.decidedBelow(), content.decided().next()))
         .reduce(forgottenBelow, InstanceId::max);
     // Where an acceptor has deleted its vote, that of another one may be for a value that has lost.
     return decidedBelow.minus(decided().next()) - votes().stream().map(Vote::instance)

@@ -56,6 +56,17 @@ class SurvivorsTest {
   }
 
   @Test
+  void aStoreWithoutAUsableStateCountsWithItsVotes() {
+    Survivors.Store outvoted = store("a", 7, vote(8, 1)).withoutState();
+    Survivors survivors = new Survivors(List.of(outvoted, store("b", 7)));
+    assertThat(survivors.furthest().orElseThrow().id()).isEqualTo(NodeId.of("b"));
+    assertThat(survivors.votes()).containsExactly(vote(8, 1));
+    assertThat(complete(true, outvoted, store("b", 7))).isTrue();
+    assertThat(complete(true, outvoted, store("b", 6))).isFalse();
+    assertThat(new Survivors(List.of(outvoted)).furthest()).isEmpty();
+  }
+
+  @Test
   void theLongestLogGoesOnWithTheHighestVotesOfAllStores() {
     Survivors survivors = new Survivors(List.of(
         store("a", 3, vote(4, 2), vote(6, 2), vote(7, 2), vote(8, 2)),

@@ -12,7 +12,7 @@ enum KeyTopic {
   REDIS("Redis port", "Only a server has this [port](redis.md).", "resp"),
   ADMIN("Admin port", "Only a server has this [port](http.md).", "admin"),
   LIMITS("Commands and limits", "", "replication loop verify"),
-  STORAGE("Storage and snapshots", "", "storage snapshot log kv"),
+  STORAGE("Storage and snapshots", "", "storage snapshot log kv recover"),
   CONSENSUS("Consensus and reads", "",
       "consensus register phase2 votes broadcast retransmission lease clock"),
   ELECTION("Elections", "See [elections.md](elections.md).", "election"),

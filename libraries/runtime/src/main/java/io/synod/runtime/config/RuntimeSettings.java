@@ -83,12 +83,24 @@ public final class RuntimeSettings {
           + " answers that wait for clients may take another half, and those for one client an"
           + " eighth");
 
+  /** The way out for a state machine whose class has another name now. */
+  public static final Setting<String> RECOVER_WRITTEN_BY = Setting.text(
+      "synod.recover.written-by", "",
+      "for the recovery from a lost quorum: former classes of the state machine, with commas"
+          + " between them; a store that any other class has written is refused");
+
+  /** The way out if no better store is left. */
+  public static final Setting<Boolean> RECOVER_OUTVOTED = Setting.flag(
+      "synod.recover.outvoted", false,
+      "for the recovery from a lost quorum: also uses a state that differed from that of a"
+          + " majority");
+
   private RuntimeSettings() {}
 
   /** All settings of this class. */
   public static List<Setting<?>> all() {
     return List.of(
         NODE, CLUSTER, MEMBERS, PASSIVE_ALLOWED, LISTEN, ADVERTISE_MEMBERS, SECOND_TRANSPORT,
-        SECOND_LISTEN, DATA, VARIANT, SPIN, QUEUE_BYTES);
+        SECOND_LISTEN, DATA, VARIANT, SPIN, QUEUE_BYTES, RECOVER_WRITTEN_BY, RECOVER_OUTVOTED);
   }
 }

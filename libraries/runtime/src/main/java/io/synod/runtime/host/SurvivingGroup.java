@@ -11,6 +11,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.node.Survivors;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.store.StoppedStore;
 import io.synod.runtime.node.GroupBackup;
@@ -20,21 +21,26 @@ import io.synod.runtime.node.backup.StoredHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * What {@link StoppedHosts} have of one group: the longest decided log, followed by the commands
  * for which one of them has voted, whether a client got an answer or not. Votes at passive
- * acceptors are not read. Not for use by several threads at once.
+ * acceptors are not read. A state that differed from that of a majority is used only with {@code
+ * synod.recover.outvoted}. Not for use by several threads at once.
  */
 public final class SurvivingGroup {
   private final GroupEntry group;
   private final Supplier<StateMachine> machines;
   private final Map<Survivors.Store, StoppedCopy> read = new LinkedHashMap<>();
+  private final Set<StoppedCopy> outvoted = new HashSet<>();
   private final List<String> problems = new ArrayList<>();
   private final Survivors survivors;
   private final Result result;
@@ -46,14 +52,26 @@ public final class SurvivingGroup {
     this.group = group;
     this.machines = machines;
     copies.forEach(this::read);
-    this.survivors = new Survivors(List.copyOf(read.keySet()));
+    this.survivors = new Survivors(read.keySet().stream()
+        .sorted(Comparator.comparing(store -> outvoted.contains(read.get(store)))).toList());
     this.result = survivors.furthest().map(read::get).flatMap(this::withVotes)
         .orElse(new Result(List.of(), false));
   }
 
   private void read(StoppedCopy copy) {
     try (StoppedReplica replica = copy.open(machines.get())) {
-      read.put(replica.state().store(), copy);
+      Survivors.Store store = replica.state().store();
+      if (replica.state().isOutvoted()) {
+        outvoted.add(copy);
+        if (!copy.config().get(RuntimeSettings.RECOVER_OUTVOTED)) {
+          store = store.withoutState();
+          problems.add("its state in " + copy.store().root() + ", as of instance "
+              + store.content().decided() + ", differed from that of a majority and is left out."
+              + " To use it if it has the longest log, set "
+              + RuntimeSettings.RECOVER_OUTVOTED.key() + "=true");
+        }
+      }
+      read.put(store, copy);
     } catch (StorageException | RuntimeException e) {
       problems.add("its replica in " + copy.store().root() + " cannot be read: "
           + StoppedStore.withoutAdvice(e));

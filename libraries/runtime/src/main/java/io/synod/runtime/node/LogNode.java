@@ -33,6 +33,7 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.check.FrameLimit;
 import io.synod.runtime.config.check.SwapWarnings;
 import io.synod.runtime.node.io.Commons;
+import io.synod.runtime.node.io.HiddenMethods;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
 import io.synod.runtime.node.io.ProcessOutput;
@@ -97,7 +98,8 @@ final class LogNode implements NodeKind<Node> {
   static LogNode open(NodeConfig config, Composer composer, StateMachine machine,
       Measurements measurements, NodeThreads threads, CertificateWatch certificate, Commons commons)
       throws StorageException {
-    Optional<String> refusal = new HiddenMethods(machine).refusal();
+    HiddenMethods hidden = new HiddenMethods(machine);
+    Optional<String> refusal = hidden.refusal();
     if (refusal.isPresent()) {
       throw new StorageException("the state machine would get no directory: " + refusal.get());
     }
@@ -107,7 +109,7 @@ final class LogNode implements NodeKind<Node> {
     try {
       assembled = composer.compose(environment);
       return new LogNode(
-          config, assembled, environment, threads, certificate, measurements, composer);
+          config, assembled, environment, threads, certificate, measurements, composer, hidden);
     } catch (StorageException | RuntimeException | Error e) {
       closeSnapshots(config, environment);
       if (assembled != null) {
@@ -119,7 +121,7 @@ final class LogNode implements NodeKind<Node> {
 
   private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
       NodeThreads threads, CertificateWatch certificate, Measurements measurements,
-      Composer composer) {
+      Composer composer, HiddenMethods hidden) {
     this.config = config;
     this.assembled = assembled;
     this.environment = environment;
@@ -139,9 +141,9 @@ final class LogNode implements NodeKind<Node> {
     ProcessSpace space =
         new ProcessSpace(capacity, () -> !threads.shared() && output().isDiskSlow());
     core = new NodeCore(layers, new Surroundings(network, space,
-        passives, Optional.of(OwnSettings.of(config)), config.equalAtAllNodes(),
-        limits -> FrameLimit.validationError(config, limits), this::addWarnings,
-        composer.hostsLevel()));
+        passives, Optional.of(OwnSettings.of(config, hidden.innermost())), config.equalAtAllNodes(),
+        limits -> FrameLimit.validationError(config, limits),
+        concerns -> addWarnings(concerns, hidden), composer.hostsLevel()));
     output().connect(passives, core.peers()::sendsTo, measurements);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
@@ -173,11 +175,10 @@ final class LogNode implements NodeKind<Node> {
     return threads.loop().receiver(handler, queueBytes);
   }
 
-  private void addWarnings(Concerns concerns) {
+  private void addWarnings(Concerns concerns, HiddenMethods hidden) {
     SwapWarnings.of(config.settings())
         .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
-    new HiddenMethods(environment.givenMachine()).warning()
-        .ifPresent(text -> concerns.warning(() -> Optional.of(text), "", 0));
+    hidden.warning().ifPresent(text -> concerns.warning(() -> Optional.of(text), "", 0));
     concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);

@@ -29,6 +29,7 @@ import io.synod.node.NodeCore;
 import io.synod.replication.apply.UserCode;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.StoredHeader;
+import io.synod.runtime.node.io.HiddenMethods;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.LeadershipTransfer;

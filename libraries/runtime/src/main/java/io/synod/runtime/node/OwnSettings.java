@@ -11,6 +11,7 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.security.TlsMode;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 final class OwnSettings {
   private OwnSettings() {}
 
-  static NodeSettings of(NodeConfig config) {
+  static NodeSettings of(NodeConfig config, String machine) {
     Map<String, String> texts = new TreeMap<>();
     config.values().forEach(value -> texts.put(value.setting().key(), value.text()));
     SortedMap<String, String> values = NodeSettings.valuesOf(config.modules(), texts);
@@ -31,6 +32,6 @@ final class OwnSettings {
     values.put(NodeSettings.RELEASE, release.version() + " (" + release.commit() + ")");
     return new NodeSettings(values, config.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother,
         () -> MasterKeyCheck.hasKey(config), !config.members().isEmpty(),
-        NodeTraits.of(config.modules(), config.settings()));
+        NodeTraits.of(config.modules(), config.settings()), Optional.of(machine));
   }
 }

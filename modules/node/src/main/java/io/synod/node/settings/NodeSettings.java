@@ -31,10 +31,14 @@ import java.util.stream.Stream;
  *     is configured or answers. May block; asked only at the first start of an older store
  * @param listsMembers whether a file names the first members, which a host's replicas do not have
  * @param traits what the rules for configurations must know about the plugins
+ * @param machine names the state machine, for those who later read the store without its node
  */
 public record NodeSettings(
     SortedMap<String, String> values, Duration readLease, ElectionFactory commonElection,
-    Supplier<Optional<Boolean>> masterHasKey, boolean listsMembers, NodeTraits traits) {
+    Supplier<Optional<Boolean>> masterHasKey, boolean listsMembers, NodeTraits traits,
+    Optional<String> machine) {
+  /** The key under which a store has the state machine of its last start. */
+  public static final String MACHINE = "synod.machine";
   /** The key for the release among the values. */
   public static final String RELEASE = "release";
   /** The key for the use of TLS among the values. */
@@ -74,7 +78,7 @@ public record NodeSettings(
   /** For a node whose file names the first members. */
   public NodeSettings(SortedMap<String, String> values, Duration readLease,
       ElectionFactory commonElection, Supplier<Optional<Boolean>> masterHasKey, NodeTraits traits) {
-    this(values, readLease, commonElection, masterHasKey, true, traits);
+    this(values, readLease, commonElection, masterHasKey, true, traits, Optional.empty());
   }
 
   /**

@@ -136,6 +136,7 @@ public final class SettingsAgreement {
 
   public void start() {
     if (own != null) {
+      own.machine().ifPresent(name -> stored.put(NodeSettings.MACHINE, name));
       if (stable) {
         formerLease.start(stored, own.readLease());
       }

@@ -40,7 +40,8 @@ final class StoredSettings {
 
   void recover(DurableRecord record) {
     if (record instanceof StoredSetting setting && (NodeSettings.FIXED.contains(setting.key())
-        || setting.key().equals(NodeSettings.READ_LEASE))) {
+        || setting.key().equals(NodeSettings.READ_LEASE)
+        || setting.key().equals(NodeSettings.MACHINE))) {
       stored.put(setting.key(), setting.value());
     }
     clues.recover(record);

@@ -12,8 +12,6 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
-import io.synod.api.transport.MessageCodec;
-import io.synod.codec.KryoCodec;
 import io.synod.files.OsDisk;
 import io.synod.node.SurvivorState;
 import io.synod.quorum.MajorityPlugin;
@@ -61,10 +59,16 @@ public final class NewClusterFounder implements AutoCloseable {
     this.copy = copy;
     this.environment = environment;
     this.assembled = assembled;
-    this.survivorState =
-        recovered(new SurvivorState(assembled.layers()), assembled.storage(), config.data());
+    this.survivorState = new SurvivorState(assembled.layers());
+    SurvivorReplay.run(
+        survivorState, config, environment.machine(), assembled.storage(), config.data());
     this.found = survivorState.replay();
     refuseUnlessKeepsState();
+    if (survivorState.isOutvoted() && !config.get(RuntimeSettings.RECOVER_OUTVOTED)) {
+      throw new StorageException("nothing was written, because the state in " + config.data()
+          + " differed from that of a majority: use another survivor, or a backup. To use this"
+          + " state all the same, set " + RuntimeSettings.RECOVER_OUTVOTED.key() + "=true");
+    }
   }
 
   /**
@@ -116,21 +120,6 @@ public final class NewClusterFounder implements AutoCloseable {
     StatePlace place = SnapshotThread.placeOf(machine, storage);
     place.verify();
     return place;
-  }
-
-  /** Gives the state all records of the store, which operators know as {@code directory}. */
-  static SurvivorState recovered(SurvivorState state, Storage storage, Path directory)
-      throws StorageException {
-    MessageCodec codec = new KryoCodec();
-    storage.journal().replay((position, bytes) -> {
-      try {
-        state.recover(codec.decodeRecord(bytes));
-      } catch (MessageCodec.MalformedException e) {
-        throw new StorageException("the record at position " + position + " of the journal in "
-            + directory + " has invalid content: " + e.getMessage(), e);
-      }
-    });
-    return state;
   }
 
   private void refuseUnlessKeepsState() throws StorageException {

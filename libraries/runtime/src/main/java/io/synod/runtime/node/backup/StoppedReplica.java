@@ -35,7 +35,7 @@ public final class StoppedReplica implements AutoCloseable {
       this.layers = factory.reading(config, environment, storage);
       this.state = new SurvivorState(layers);
       state.belongsToGroup();
-      NewClusterFounder.recovered(state, storage, directory);
+      SurvivorReplay.run(state, config, machine, storage, directory);
     } catch (StorageException | RuntimeException | Error e) {
       close();
       throw e;

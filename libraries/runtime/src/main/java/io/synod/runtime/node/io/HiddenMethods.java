@@ -1,4 +1,4 @@
-package io.synod.runtime.node;
+package io.synod.runtime.node.io;
 
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ForwardingStateMachine;
@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * a decorator that inherits one switches off what the inner machine does there. The inner machine
  * cannot be used in its place, because the decorator may change the bytes of commands.
  */
-final class HiddenMethods {
+public final class HiddenMethods {
   /** Of holders between two machines, such as a lambda that has captured a reference. */
   private static final int MAX_HOLDERS = 3;
   private static final List<Method> OPTIONAL = Stream.of(DiskStateMachine.class.getMethods())
@@ -34,6 +36,7 @@ final class HiddenMethods {
 
   private final Set<StateMachine> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Hiding> found = new ArrayList<>();
+  private final Set<String> innermost = new TreeSet<>();
 
   private record Hiding(StateMachine outer, StateMachine inner, List<String> methods) {
     boolean hidesDisk() {
@@ -52,13 +55,14 @@ final class HiddenMethods {
   }
 
   /** On the loop of the node, or before that runs. */
-  HiddenMethods(StateMachine outermost) {
+  public HiddenMethods(StateMachine outermost) {
     usedBy(outermost);
   }
 
   /** The optional methods in which that machine does something. */
   private Set<Method> usedBy(StateMachine machine) {
     seen.add(machine);
+    final int known = seen.size();
     Set<Method> inside = new HashSet<>();
     for (StateMachine inner : fieldsOf(machine).flatMap(one -> machinesIn(one, 0)).toList()) {
       if (!seen.contains(inner)) {
@@ -72,9 +76,20 @@ final class HiddenMethods {
         }
       }
     }
+    if (seen.size() == known) {
+      innermost.add(nameOf(machine.getClass()));
+    }
     return OPTIONAL.stream().filter(method -> ownerOf(method, machine)
         .filter(owner -> owner == ForwardingStateMachine.class ? inside.contains(method)
             : owner != method.getDeclaringClass()).isPresent()).collect(Collectors.toSet());
+  }
+
+  /** Without what differs from run to run in the name of a generated class. */
+  private static String nameOf(Class<?> type) {
+    if (Proxy.isProxyClass(type)) {
+      return Proxy.class.getName();
+    }
+    return type.getName().replaceFirst("\\$\\$.*|/.*", "");
   }
 
   /** The type whose code runs; empty if the machine lacks that method. */
@@ -125,20 +140,25 @@ final class HiddenMethods {
     return values.stream();
   }
 
+  /** The classes inside all decorators, with commas between them. */
+  public String innermost() {
+    return String.join(",", innermost);
+  }
+
   /** Says which class hides what, and what to do. */
-  Optional<String> warning() {
+  public Optional<String> warning() {
     return found.stream().findFirst().map(first -> first.text(first.methods()));
   }
 
   /** The same for one method, if the inner machine needs that call now. */
-  Optional<String> of(String method, Predicate<StateMachine> needsCall) {
+  public Optional<String> of(String method, Predicate<StateMachine> needsCall) {
     return found.stream()
         .filter(one -> one.methods().contains(method) && needsCall.test(one.inner())).findFirst()
         .map(one -> one.text(List.of(method)));
   }
 
   /** The same if nobody gives a machine its directory. A decorator may have done that itself. */
-  Optional<String> refusal() {
+  public Optional<String> refusal() {
     return found.stream()
         .filter(one -> one.hidesDisk() && isClosed((DiskStateMachine) one.inner())).findFirst()
         .map(one -> one.text(List.of()));

@@ -1,4 +1,4 @@
-package io.synod.runtime.node;
+package io.synod.runtime.node.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.Context;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
