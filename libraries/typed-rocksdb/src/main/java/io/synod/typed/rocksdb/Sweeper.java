@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  */
 final class Sweeper {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
-  /** A sweep is due when one of so many entries is a deletion. */
+  /** A sweep is due when deletions hide such a part of the state, or of the room that is left. */
   private static final int DELETED_PART = 5;
   private static final long LEAST_BYTES = 256 << 10;
   /** Few deletions may hide large values. For them a process rewrites at most 1 MB a second. */
@@ -41,6 +41,8 @@ final class Sweeper {
   /** Where the running sweep goes on. */
   private Optional<byte[]> cursor = Optional.empty();
   private long endedNanos;
+  /** The last sweep began on a full disk, and so perhaps with only the first of many deletions. */
+  private boolean beganEarly;
 
   private interface Work {
     void run() throws IOException;
@@ -89,7 +91,8 @@ final class Sweeper {
       return false;
     } else if (cursor.isPresent()) {
       return goOn(files, roomBytes, diskIsFull);
-    } else if (roomBytes >= sizes.memtable() && isDue(files, diskIsFull)) {
+    } else if (roomBytes >= sizes.memtable() && isDue(files, roomBytes, diskIsFull)) {
+      beganEarly = diskIsFull;
       requested.set(false);
       database.flush(true);
       cursor = Optional.of(FIRST_KEY);
@@ -138,7 +141,8 @@ final class Sweeper {
     return file.counts().deletions() > 0 || diskIsFull && file.level() < TableFile.LAST_LEVEL;
   }
 
-  private boolean isDue(List<TableFile> files, boolean diskIsFull) throws IOException {
+  private boolean isDue(List<TableFile> files, long roomBytes, boolean diskIsFull)
+      throws IOException {
     TableFile.Counts all =
         files.stream().map(TableFile::counts).reduce(database.inMemory(), TableFile.Counts::plus);
     if (diskIsFull) {
@@ -147,8 +151,9 @@ final class Sweeper {
     }
     long rested = nanos.getAsLong() - endedNanos;
     long bytes = TableFile.bytesOf(files);
-    boolean paysOff = all.deletions() * DELETED_PART >= all.entries() || rested >= LONG_REST_NANOS
-        && rested / NANOS_PER_BYTE >= bytes * budget.databases();
+    double deletedBytes = (double) bytes * all.deletions() / Math.max(1, all.entries());
+    boolean paysOff = beganEarly || deletedBytes * DELETED_PART >= Math.min(bytes, roomBytes)
+        || rested >= LONG_REST_NANOS && rested / NANOS_PER_BYTE >= bytes * budget.databases();
     return rested >= REST_NANOS && (requested.get() || isSplintered(files)
         || all.deletions() > 0 && bytes >= LEAST_BYTES && paysOff
         || steps(files, FIRST_KEY).stream().anyMatch(Step::isCrowded));

@@ -87,6 +87,18 @@ class SweeperTest {
   }
 
   @Test
+  void deletionsBehindTheSweepOfAFullDiskDoNotWaitForTheirTime() throws IOException {
+    deleteOfHundred(5);
+    store.reclaimSpace(ROOM, true);
+    store.reclaimSpace(ROOM, true);
+    IntStream.range(5, 15).forEach(i -> store.put(key(i), null));
+    store.endOfBatch();
+    sweep(ROOM, false);
+    seconds += 5;
+    assertThat(valuesAfterSweep(ROOM, false)).isEqualTo(85);
+  }
+
+  @Test
   void aStepWaitsForRoomAndForViews() throws IOException {
     deleteOfHundred(60);
     store.reclaimSpace(ROOM, true);
