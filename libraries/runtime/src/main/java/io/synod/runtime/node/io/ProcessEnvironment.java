@@ -101,11 +101,6 @@ public final class ProcessEnvironment implements NodeEnvironment {
     return measurements.isOn() ? new MeasuredMachine(checked, measurements) : checked;
   }
 
-  /** The application's machine, without the wrappers of {@link #machine}. */
-  public StateMachine givenMachine() {
-    return machine;
-  }
-
   /** Why the state machine may not have started empty. Loop thread only. */
   public Optional<String> machineWarning() {
     return reuse.flatMap(ReuseCheck::warning);
