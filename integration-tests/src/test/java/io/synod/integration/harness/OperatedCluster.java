@@ -121,7 +121,7 @@ public final class OperatedCluster implements AutoCloseable {
     return replicas().get(0).id();
   }
 
-  void write(NodeId at) {
+  public void write(NodeId at) {
     String key = "key" + written.size();
     eventuallyInParallel(() -> {
       try (Jedis redis = servers.redis(at)) {
@@ -141,7 +141,7 @@ public final class OperatedCluster implements AutoCloseable {
   }
 
   /** All members have their roles and votes, all are ready, and each replica has all writes. */
-  void assertServes() {
+  public void assertServes() {
     List<String> expected = members.stream().map(seat -> seat.id() + " " + seat.acceptor() + " "
         + seat.role().name().toLowerCase(Locale.ROOT) + " " + seat.role().votes()).toList();
     eventuallyInParallel(() -> {

@@ -21,10 +21,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Keeps the mark of this node's store at each witness, which is a passive auxiliary: its start,
- * promise and durable position. A witness sees no answers of the store, so the node renews the mark
- * itself: at its start, after each change of members, and every minute. Each round first reads the
- * mark, which {@link RestartCheck} compares with the store.
+ * Keeps the mark of this node's store at each witness: its start, promise and durable position.
+ * Witnesses are the passive auxiliaries, and all passive acceptors if this node votes beside them.
+ * A witness sees no answers of the store, so the node renews the mark itself: at its start, after
+ * each change of members, and every minute. Each round first reads the mark, which {@link
+ * RestartCheck} compares with the store.
  *
  * <p>Why a restarted node may then continue with the witness alone:
  * <ol>
@@ -87,7 +88,9 @@ final class WitnessMarks {
   void members(Configuration configuration) {
     witnesses.clear();
     marked.clear();
-    configuration.passive().stream().map(Member::id).filter(configuration::isAuxiliary)
+    boolean votes = configuration.acceptors().contains(context.self());
+    configuration.passive().stream().map(Member::id)
+        .filter(id -> votes || configuration.isAuxiliary(id))
         .forEach(id -> witnesses.put(id, Stage.ASKED));
     beginRound();
   }

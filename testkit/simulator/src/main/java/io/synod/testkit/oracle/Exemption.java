@@ -13,8 +13,6 @@ public enum Exemption {
   HISTORY_TOO_HARD,
   /** An earlier request of the operator has made a configuration that the lasting faults stop. */
   CHANGED_BEYOND_TOLERANCE,
-  /** A restarted acceptor beside disks or databases waits for processes that are away. */
-  RESTART_UNCONFIRMED,
   /** A restarted acceptor waits for a peer, because it has never reached the witness before. */
   WITNESS_WITHOUT_MARK,
   /** Processes that reach the same disks, but not each other, decide commands only now and then. */

@@ -3,7 +3,6 @@ package io.synod.testkit.simulator.run;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.oracle.history.PossibleConfigurations;
 import io.synod.testkit.simulator.VariantTraits;
@@ -85,8 +84,6 @@ final class ServiceCheck {
     }
     if (eras.requestedAfter(firstEra).stream().anyMatch(survives.negate())) {
       run.reporter().exempted(Exemption.CHANGED_BEYOND_TOLERANCE);
-    } else if (awaitsOtherProcesses()) {
-      run.reporter().exempted(Exemption.RESTART_UNCONFIRMED);
     } else if (rivals && run.workload().acknowledged() > acknowledged) {
       run.reporter().exempted(Exemption.DUEL_OVER_DISKS);
     } else if (lacksMark()) {
@@ -121,16 +118,6 @@ final class ServiceCheck {
       }
     }
     return false;
-  }
-
-  /**
-   * Disks and databases cannot tell whether a store is an old copy. So beside them a restarted
-   * acceptor waits for other processes.
-   */
-  private boolean awaitsOtherProcesses() {
-    Configuration active = run.eras().active();
-    return active.passive().stream().anyMatch(member -> member.role() == Role.PASSIVE)
-        && unconfirmed().findAny().isPresent();
   }
 
   /** A witness confirms only a store that has once reached it, as {@code status} says. */

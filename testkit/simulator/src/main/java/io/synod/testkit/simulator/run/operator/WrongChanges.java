@@ -21,6 +21,7 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Asks for changes of the configuration that cannot work. What is refused must have no effect. */
 record WrongChanges(Site site) {
@@ -95,11 +96,19 @@ record WrongChanges(Site site) {
     node.start(new OtherFile(
         site.options().processes().apply(without), without.settings(), Optional.empty(), false));
     console.awaitReady(console.members(), node.id() + " was restarted");
-    Era before = run.eras().activeEra();
+    Supplier<Optional<Configuration>> made = madeFromNow();
     Change change = new Change.Quorum(OwnQuorums.SOUND);
-    requireNoEffectIfRefused(change, console.change(anyMember(random), change, GIVES_UP), before);
+    requireNoEffectIfRefused(change, console.change(anyMember(random), change, GIVES_UP), made);
     console.requireService(3, "AcceptedChangeWorks", node.id() + " lacks a quorum plugin");
     console.requireReadyOnesServe();
+  }
+
+  /** An earlier proposal may have been lost without being followed by another era. */
+  private Supplier<Optional<Configuration>> madeFromNow() {
+    Era era = site.run().eras().activeEra();
+    List<Configuration> earlier = site.run().eras().requestedAfter(era);
+    return () -> site.run().eras().requestedAfter(era).stream()
+        .filter(each -> !earlier.contains(each)).findFirst();
   }
 
   private SimulatedNode anyMember(SeededRandom random) {
@@ -107,25 +116,26 @@ record WrongChanges(Site site) {
   }
 
   private void mustBeRefused(Change change, SimulatedNode asked) {
-    Era before = site.run().eras().activeEra();
+    Supplier<Optional<Configuration>> made = madeFromNow();
     ChangeOutcome outcome = site.console().change(asked, change, GIVES_UP);
-    if (!site.run().eras().requestedAfter(before).isEmpty()) {
+    if (made.get().isPresent()) {
       throw site.time().violated(
           "AcceptedChangeWorks", "'" + change.text() + "' cannot work", "it was proposed");
     }
-    requireNoEffectIfRefused(change, outcome, before);
+    requireNoEffectIfRefused(change, outcome, made);
   }
 
-  private void requireNoEffectIfRefused(Change change, ChangeOutcome outcome, Era before) {
+  private void requireNoEffectIfRefused(
+      Change change, ChangeOutcome outcome, Supplier<Optional<Configuration>> made) {
     if (outcome instanceof ChangeOutcome.Refused refused) {
       String fact = "'" + change.text() + "' was refused (" + refused.reason() + ")";
-      site.time().require("RefusedHasNoEffect", fact, () -> effect(before).isEmpty(),
-          () -> effect(before).orElseThrow());
+      site.time().require("RefusedHasNoEffect", fact, () -> effect(made).isEmpty(),
+          () -> effect(made).orElseThrow());
       site.console().requireService(1, "RefusedHasNoEffect", fact);
     }
   }
 
-  private Optional<String> effect(Era before) {
+  private Optional<String> effect(Supplier<Optional<Configuration>> made) {
     List<SimulatedNode> members = site.console().members();
     for (SimulatedNode node : members) {
       for (SimulatedNode peer : members) {
@@ -135,8 +145,8 @@ record WrongChanges(Site site) {
         }
       }
     }
-    return site.run().eras().requestedAfter(before).stream().findFirst()
-        .map(made -> "the log has " + made).or(() -> members.stream().allMatch(Console::isReady)
+    return made.get()
+        .map(era -> "the log has " + era).or(() -> members.stream().allMatch(Console::isReady)
             ? Optional.empty() : Optional.of(site.console().problems()));
   }
 }
