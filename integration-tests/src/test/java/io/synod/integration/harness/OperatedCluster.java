@@ -33,9 +33,14 @@ public final class OperatedCluster implements AutoCloseable {
   private int places;
 
   public OperatedCluster(ClusterShape shape, Path directory, boolean tls) throws IOException {
+    this(Program.SERVER, shape, directory, tls);
+  }
+
+  public OperatedCluster(Program program, ClusterShape shape, Path directory, boolean tls)
+      throws IOException {
     this.shape = shape;
     this.directory = Files.createDirectories(directory);
-    this.servers = new ServersInProcess(directory, tls);
+    this.servers = new ServersInProcess(program, directory, tls);
     this.master = shape.hasMaster()
         ? new ServersInProcess(Files.createDirectory(directory.resolve("master")), tls) : null;
   }
@@ -124,6 +129,10 @@ public final class OperatedCluster implements AutoCloseable {
   public void write(NodeId at) {
     String key = "key" + written.size();
     eventuallyInParallel(() -> {
+      if (servers.program == Program.APPLICATION) {
+        servers.notes(at).submit(new Notes.Put(key, at.name()));
+        return;
+      }
       try (Jedis redis = servers.redis(at)) {
         assertThat(redis.set(key, at.name())).isEqualTo("OK");
       }
@@ -162,6 +171,10 @@ public final class OperatedCluster implements AutoCloseable {
     write(first());
     for (Seat seat : replicas()) {
       eventuallyInParallel(() -> {
+        if (servers.program == Program.APPLICATION) {
+          assertThat(servers.notes(seat.id()).query(new Notes.All())).isEqualTo(written);
+          return;
+        }
         try (Jedis redis = servers.redis(seat.id())) {
           assertThat(redis.mget(written.keySet().toArray(String[]::new)))
               .containsExactlyElementsOf(written.values());

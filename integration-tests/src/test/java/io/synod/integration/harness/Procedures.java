@@ -3,6 +3,7 @@ package io.synod.integration.harness;
 import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static io.synod.testkit.cluster.RealCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.membership.Seat;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,7 +45,7 @@ public final class Procedures {
   /** The columns of the matrix. */
   public enum Procedure {
     ROLLING_RESTART, TRANSFER_LEADER, LIMITS, ADD, REMOVE, REPLACE, CHANGE_ADDRESS, LOST_DISK,
-    CHANGE_MODE, MOVE, CHANGE_QUORUMS, BACKUP, RESTORE, FORCE, TLS
+    CHANGE_MODE, MOVE, CHANGE_QUORUMS, SKIP, BACKUP, RESTORE, FORCE, TLS
   }
 
   public Procedures(OperatedCluster cluster) {
@@ -66,6 +68,7 @@ public final class Procedures {
       case CHANGE_MODE -> changeMode();
       case MOVE -> move();
       case CHANGE_QUORUMS -> changeQuorums();
+      case SKIP -> skip();
       case BACKUP -> backup();
       case RESTORE -> restore();
       case FORCE -> force();
@@ -77,8 +80,8 @@ public final class Procedures {
    * restarts with a renewed certificate, and a new one joins.
    */
   private Optional<String> tls() throws Exception {
-    try (OperatedCluster secure =
-        new OperatedCluster(cluster.shape, cluster.directory.resolve("tls"), true)) {
+    try (OperatedCluster secure = new OperatedCluster(
+        servers.program, cluster.shape, cluster.directory.resolve("tls"), true)) {
       secure.start();
       secure.servers.run(List.of("status", "--server", secure.servers.admin(secure.first())))
           .refused();
@@ -303,6 +306,20 @@ public final class Procedures {
     return servers.get(cluster.first(), "/members").path("quorum").asText();
   }
 
+  /** The failure of a node names the setting. */
+  private Optional<String> skip() throws Exception {
+    servers.notes(cluster.first()).submitAsync(new Notes.Bug());
+    Map<String, String> advice = Notes.Bug.awaitAdvice(() -> servers.running().stream()
+        .map(index -> servers.node(index).stopped()).filter(Future::isDone)
+        .map(stopped -> catchThrowable(stopped::get)).toList().toString());
+    servers.close();
+    for (Seat seat : cluster.processes()) {
+      servers.start(seat.id(), advice);
+    }
+    cluster.assertServes();
+    return Optional.empty();
+  }
+
   private String backupFile() {
     return cluster.directory.resolve("monday.gz").toString();
   }
@@ -326,6 +343,7 @@ public final class Procedures {
     List<String> arguments =
         new ArrayList<>(List.of("restore", "--config", servers.file(seat.id()).toString()));
     keys.forEach((key, value) -> arguments.addAll(List.of("-D", key + "=" + value)));
+    arguments.addAll(servers.program.machineOption());
     arguments.add(backupFile());
     return servers.run(arguments);
   }
@@ -359,6 +377,7 @@ public final class Procedures {
     List<String> arguments = new ArrayList<>(List.of("members", "force", "--config",
         servers.file(survivor.id()).toString(), "--cluster", "forced", "--data",
         newData("forced", survivor).toString(), "--accept-data-loss"));
+    arguments.addAll(servers.program.machineOption());
     arguments.addAll(List.of(options));
     return servers.run(arguments);
   }

@@ -32,12 +32,12 @@ public final class ProceduresOfHosts implements AutoCloseable {
   private final List<NodeId> hosts;
   private List<String> saved;
 
-  /** {@code state} is the value of {@code synod.kv.state}. */
-  public ProceduresOfHosts(String variant, String state, Path directory) throws IOException {
+  /** The server keeps its state on disk. */
+  public ProceduresOfHosts(Program program, String variant, Path directory) throws IOException {
     this.directory = directory;
     this.variant = variant;
-    this.keys = Map.of("synod.kv.shard-variant", variant, "synod.kv.state", state);
-    this.cluster = new ShardedCluster(directory, keys, false);
+    this.keys = Map.of("synod.kv.shard-variant", variant, "synod.kv.state", "disk");
+    this.cluster = new ShardedCluster(program, directory, keys, false);
     this.servers = cluster.servers;
     this.hosts = cluster.hosts;
   }
@@ -64,6 +64,7 @@ public final class ProceduresOfHosts implements AutoCloseable {
       case CHANGE_MODE -> this::changeMode;
       case MOVE -> this::move;
       case CHANGE_QUORUMS -> this::changeQuorums;
+      case SKIP -> this::skip;
       case BACKUP -> this::backup;
       case RESTORE -> this::restore;
       case FORCE -> this::recover;
@@ -185,6 +186,16 @@ public final class ProceduresOfHosts implements AutoCloseable {
     old.forEach(this::forget);
   }
 
+  private void skip() throws Exception {
+    servers.notes(hosts.get(0)).group(SHARD).submitAsync(new Notes.Bug());
+    Map<String, String> advice =
+        Notes.Bug.awaitAdvice(() -> cluster.ask("groups", "show", SHARD).text());
+    servers.close();
+    for (NodeId host : hosts) {
+      servers.startHost(host, advice);
+    }
+  }
+
   private void backup() {
     saved = List.copyOf(cluster.written);
     cluster.ask("verify", "--group", SHARD).succeeded();
@@ -241,6 +252,7 @@ public final class ProceduresOfHosts implements AutoCloseable {
     Path rescue = directory.resolve("rescue");
     List<Object> command = new ArrayList<>(
         List.of("hosts", "recover", "--config", servers.file(survivor), "--to", rescue));
+    command.addAll(servers.program.machineOption());
     hosts.forEach(host -> command.add(servers.data(host)));
     assertThat(cluster.offline(command.toArray()).refused()).contains("is in use");
     servers.close();
@@ -249,17 +261,23 @@ public final class ProceduresOfHosts implements AutoCloseable {
         "shard-0 .* nothing\\s+shard-1 .* writes after [^$]*shard-2 .* everything");
     assertThat(Procedures.content(servers.data(survivor))).containsExactlyEntriesOf(files);
     command.add("--accept-data-loss");
-    assertThat(cluster.offline(Stream.concat(command.stream(), Stream.of("-Dsynod.kv.shards=4"))
-        .toArray()).refused()).contains("synod.kv.shards=3");
+    if (!cluster.isApplication()) {
+      assertThat(cluster.offline(Stream.concat(command.stream(), Stream.of("-Dsynod.kv.shards=4"))
+          .toArray()).refused()).contains("synod.kv.shards=3");
+    }
     cluster.offline(command.toArray()).succeeded();
     Files.move(rescue, directory.resolve("rescue.part")); // as if it had been killed
     cluster.offline(command.toArray()).succeeded();
     assertThatThrownBy(() -> servers.startHost(survivor)).hasMessageContaining("were recovered");
     cluster.found("recovered", true);
-    assertThat(cluster.ask("restore", rescue).refused()).contains("lacks shard-2");
     String lost = ShardedCluster.TAGS.get(2);
-    assertThatThrownBy(() -> cluster.redis(redis -> redis.get(lost)))
-        .hasMessageContaining("CLUSTERDOWN");
+    if (cluster.isApplication()) {
+      assertThat(cluster.ask("restore", rescue).succeeded()).contains("no replica of shard-2");
+    } else {
+      assertThat(cluster.ask("restore", rescue).refused()).contains("lacks shard-2");
+      assertThatThrownBy(() -> cluster.redis(redis -> redis.get(lost)))
+          .hasMessageContaining("CLUSTERDOWN");
+    }
     cluster.ask("groups", "create", "shard-2").succeeded();
     cluster.written.removeIf(key -> key.startsWith(lost));
     assertSucceeds(tokens);
@@ -274,9 +292,10 @@ public final class ProceduresOfHosts implements AutoCloseable {
     List<Long> tokens = cluster.tokens();
     lost.forEach(cluster::stop);
     Path rescue = directory.resolve("rescue-shard");
-    assertThat(cluster.offline("groups", "recover", SHARD, servers.data(survivor), "--config",
-        servers.file(survivor), "--to", rescue, "--accept-data-loss").succeeded())
-        .contains("writes after");
+    List<Object> command = new ArrayList<>(List.of("groups", "recover", SHARD, "--to", rescue,
+        servers.data(survivor), "--config", servers.file(survivor), "--accept-data-loss"));
+    command.addAll(servers.program.machineOption());
+    assertThat(cluster.offline(command.toArray()).succeeded()).contains("writes after");
     cluster.start(survivor);
     cluster.awaitReady(survivor);
     cluster.ask("groups", "delete", SHARD, "--force", "--yes").succeeded();
@@ -290,7 +309,8 @@ public final class ProceduresOfHosts implements AutoCloseable {
 
   /** A cluster of its own. A host restarts with a renewed certificate, and a new one joins. */
   private void tls() throws Exception {
-    try (ShardedCluster secure = new ShardedCluster(directory.resolve("tls"), keys, true)) {
+    try (ShardedCluster secure =
+        new ShardedCluster(servers.program, directory.resolve("tls"), keys, true)) {
       secure.found("secure", false);
       secure.assertServes();
       NodeId renewed = secure.hosts.get(1);

@@ -6,12 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.commands.client.AdminClient;
-import io.synod.commands.node.ConfigurationLoader;
 import io.synod.security.Keys;
 import io.synod.server.Main;
-import io.synod.server.command.RunningServer;
 import io.synod.testkit.cluster.InProcessCluster;
 import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.typed.StateClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,9 +34,10 @@ import redis.clients.jedis.Jedis;
  * Servers and the command line in this JVM, as {@code synod} runs them: with files, sockets and,
  * if wanted, certificates.
  */
-public final class ServersInProcess extends InProcessCluster<RunningServer> {
+public final class ServersInProcess extends InProcessCluster<Program.Running> {
   private static final Duration ANSWER = Duration.ofSeconds(15);
 
+  final Program program;
   private final Optional<SSLSocketFactory> tls;
 
   private final Map<String, AdminClient> admins = new ConcurrentHashMap<>();
@@ -57,7 +57,12 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
   }
 
   public ServersInProcess(Path directory, boolean secure) throws IOException {
-    super(directory, List.of(), 0, RunningServer::close, RunningServer::close);
+    this(Program.SERVER, directory, secure);
+  }
+
+  ServersInProcess(Program program, Path directory, boolean secure) throws IOException {
+    super(directory, List.of(), 0, Program.Running::close, Program.Running::close);
+    this.program = program;
     if (secure) {
       keys("init");
       keys("user", "--role", "admin", "alice");
@@ -130,16 +135,20 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
     keys.putAll(Map.of("synod.members", more.get("synod.members"),
         "synod.listen", seat.acceptor().getAuthority(), "synod.keys", keysSetting(id.name())));
     Files.writeString(file(id), keys.entrySet().stream()
+        .filter(key -> program.knows(key.getKey()))
         .map(key -> key.getKey() + " = " + key.getValue() + "\n").collect(Collectors.joining()));
   }
 
   public void start(NodeId id, Map<String, String> overrides) throws Exception {
-    start(index(id.name()), Map.of(),
-        unused -> RunningServer.start(ConfigurationLoader.required(file(id), overrides)));
+    start(index(id.name()), Map.of(), unused -> program.node(file(id), overrides));
   }
 
-  RunningServer startHost(NodeId id) throws Exception {
-    start(index(id.name()), Map.of(), unused -> RunningServer.startHost(file(id), Map.of()));
+  Program.Running startHost(NodeId id) throws Exception {
+    return startHost(id, Map.of());
+  }
+
+  Program.Running startHost(NodeId id, Map<String, String> overrides) throws Exception {
+    start(index(id.name()), Map.of(), unused -> program.host(file(id), overrides));
     return node(index(id.name()));
   }
 
@@ -179,6 +188,11 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
         .createSocket("127.0.0.1", of(id).redis().port())) {
       return socket.getSession().getPeerCertificates()[0];
     }
+  }
+
+  /** The client inside the application at that machine. */
+  StateClient<Notes> notes(NodeId id) {
+    return node(index(id.name())).notes().orElseThrow();
   }
 
   // The options that replace the deprecated ones cannot use PEM files.

@@ -9,6 +9,7 @@ import io.synod.api.model.NodeId;
 import io.synod.integration.harness.ServersInProcess.Result;
 import io.synod.testkit.cluster.RealCluster;
 import io.synod.tools.cluster.Directories;
+import io.synod.typed.StateClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,9 @@ final class ShardedCluster implements AutoCloseable {
   private final Map<String, String> keys;
   private int names;
 
-  ShardedCluster(Path directory, Map<String, String> own, boolean tls) throws IOException {
-    servers = new ServersInProcess(Files.createDirectories(directory), tls);
+  ShardedCluster(Program program, Path directory, Map<String, String> own, boolean tls)
+      throws IOException {
+    servers = new ServersInProcess(program, Files.createDirectories(directory), tls);
     keys = new LinkedHashMap<>(own);
     keys.put("synod.kv.shards", "" + TAGS.size());
     keys.put("synod.storage.file.segment", "1M");
@@ -48,6 +50,18 @@ final class ShardedCluster implements AutoCloseable {
     keys.put("synod.bootstrap", "true");
     startAll(Stream.generate(servers::newMachine).limit(3).toList());
     keys.put("synod.bootstrap", "false");
+    if (isApplication() && !forRestore) {
+      hosts.forEach(this::awaitReady);
+      TAGS.forEach(tag -> ask("groups", "create", shardOf(tag), "--copies", 3).succeeded());
+    }
+  }
+
+  boolean isApplication() {
+    return servers.program == Program.APPLICATION;
+  }
+
+  private static String shardOf(String tag) {
+    return "shard-" + TAGS.indexOf(tag);
   }
 
   /** Stops all hosts, and starts these with files that name them all. */
@@ -120,10 +134,12 @@ final class ShardedCluster implements AutoCloseable {
     throw new AssertionError("all hosts redirect: " + redirections);
   }
 
-  /** The first answer that is no error. */
-  private <T> T surely(Function<Jedis, T> request) {
+  /** The first answer of a shard that is no error, to the request that fits the program. */
+  private <T> T surely(
+      String tag, Function<Jedis, T> toServer, Function<StateClient<Notes>, T> toApplication) {
     AtomicReference<T> answer = new AtomicReference<>();
-    eventuallyInParallel(() -> answer.set(redis(request)));
+    eventuallyInParallel(() -> answer.set(isApplication()
+        ? toApplication.apply(servers.notes(hosts.get(0)).group(shardOf(tag))) : redis(toServer)));
     return answer.get();
   }
 
@@ -131,7 +147,7 @@ final class ShardedCluster implements AutoCloseable {
   void write() {
     for (String tag : TAGS) {
       String key = tag + ++names;
-      surely(redis -> redis.set(key, key));
+      surely(tag, redis -> redis.set(key, key), notes -> notes.submit(new Notes.Put(key, key)));
       written.add(key);
     }
   }
@@ -139,8 +155,9 @@ final class ShardedCluster implements AutoCloseable {
   /** A new fencing token of each shard. */
   List<Long> tokens() {
     String resource = "door" + ++names;
-    return TAGS.stream().map(tag -> (Long) surely(redis -> redis.sendCommand(
-        () -> Procedures.bytes("LEASE"), "ACQUIRE", tag + resource, "me", "60000"))).toList();
+    return TAGS.stream().map(tag -> surely(tag, redis -> (Long) redis.sendCommand(
+        () -> Procedures.bytes("LEASE"), "ACQUIRE", tag + resource, "me", "60000"),
+        notes -> notes.submit(new Notes.Put(resource, "me")))).toList();
   }
 
   void awaitReady(NodeId host) {
@@ -156,7 +173,8 @@ final class ShardedCluster implements AutoCloseable {
     write();
     for (String tag : TAGS) {
       String[] own = written.stream().filter(key -> key.startsWith(tag)).toArray(String[]::new);
-      List<String> values = surely(redis -> redis.mget(own));
+      List<String> values = surely(tag, redis -> redis.mget(own),
+          notes -> Stream.of(own).map(notes.query(new Notes.All())::get).toList());
       assertThat(values).containsExactly(own);
     }
   }

@@ -7,6 +7,7 @@ import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.Procedures;
 import io.synod.integration.harness.Procedures.Procedure;
 import io.synod.integration.harness.ProceduresOfHosts;
+import io.synod.integration.harness.Program;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each procedure of docs/operations.md in each kind of cluster, of nodes or of hosts, where it may
  * differ: it works, or it is refused before it changes anything. One cluster of each kind passes
  * through its procedures. They often wait, so several run at once. {@code -Dshapes=grid,sql} runs
- * only these.
+ * only these. The clusters of {@code multi-paxos} run an application with a typed state.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -71,8 +72,8 @@ class ProceduresTest {
   @BeforeAll
   void startAll(@TempDir Path directory) {
     Map<String, Operator> all = new LinkedHashMap<>();
-    all.put("hosts-multi-paxos", ofHosts("multi-paxos", "heap"));
-    all.put("hosts-vertical-paxos", ofHosts("vertical-paxos", "disk"));
+    all.put("hosts-multi-paxos", ofHosts("multi-paxos"));
+    all.put("hosts-vertical-paxos", ofHosts("vertical-paxos"));
     ClusterShape.all().forEach(shape -> all.put(shape.name(), ofNodes(shape)));
     List<String> wanted = List.of(System.getProperty("shapes", "all").split(","));
     all.forEach((name, operator) -> {
@@ -87,17 +88,27 @@ class ProceduresTest {
 
   /** The simulator combines each kind of quorums with restarts, lost disks and new leaders. */
   private static Set<Procedure> proceduresOf(String shape) {
-    return EnumSet.complementOf(switch (shape.replace("hosts-", "")) {
+    Set<Procedure> all = EnumSet.complementOf(switch (shape.replace("hosts-", "")) {
       case "multi-paxos", "vertical-paxos" -> EnumSet.noneOf(Procedure.class);
       case "weighted", "grid", "flexible", "explicit" -> EnumSet.of(Procedure.TLS,
           Procedure.ROLLING_RESTART, Procedure.TRANSFER_LEADER, Procedure.LOST_DISK);
       default -> EnumSet.of(Procedure.TLS); // only the connection to a master has its own keys
     });
+    if (programOf(shape) == Program.SERVER) {
+      all.remove(Procedure.SKIP); // it has no command that fails
+    }
+    return all;
+  }
+
+  /** The tests of the manual's pages run the server in the default variant. */
+  private static Program programOf(String shape) {
+    return shape.endsWith("multi-paxos") ? Program.APPLICATION : Program.SERVER;
   }
 
   private static Operator ofNodes(ClusterShape shape) {
     return (directory, done) -> {
-      try (OperatedCluster cluster = new OperatedCluster(shape, directory, false)) {
+      try (OperatedCluster cluster =
+          new OperatedCluster(programOf(shape.name()), shape, directory, false)) {
         cluster.start();
         Procedures procedures = new Procedures(cluster);
         for (Procedure procedure : proceduresOf(shape.name())) {
@@ -107,11 +118,13 @@ class ProceduresTest {
     };
   }
 
-  private static Operator ofHosts(String variant, String state) {
+  private static Operator ofHosts(String variant) {
+    String shape = "hosts-" + variant;
     return (directory, done) -> {
-      try (ProceduresOfHosts procedures = new ProceduresOfHosts(variant, state, directory)) {
+      try (ProceduresOfHosts procedures =
+          new ProceduresOfHosts(programOf(shape), variant, directory)) {
         procedures.start();
-        for (Procedure procedure : Procedure.values()) {
+        for (Procedure procedure : proceduresOf(shape)) {
           procedures.run(procedure);
           done.accept(procedure, Optional.empty());
         }
