@@ -47,7 +47,8 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <!-- The metadata contains the keys of all plugins. -->
+    <!-- The metadata contains the keys of the admin port and of all plugins. -->
+    <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-disk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-s3</artifactId><scope>test</scope></dependency>

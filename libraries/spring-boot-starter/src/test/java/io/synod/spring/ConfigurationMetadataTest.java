@@ -2,6 +2,7 @@ package io.synod.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.admin.embedded.EmbeddedAdmin;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.runtime.config.Catalog;
@@ -30,8 +31,9 @@ class ConfigurationMetadataTest {
         .filter(plugin -> plugin.getClass().getName().matches(PLUGINS_OF_SYNOD)).toList();
     assertThat(plugins).as("add the missing plugins to the pom.xml of this module")
         .extracting(plugin -> plugin.getClass().getName()).containsAll(ofThisProject());
-    String expected = json(
-        List.copyOf(Catalog.of(plugins, List.of(SynodProperties.BUNDLE)).keys().values()));
+    List<Setting<?>> more = new ArrayList<>(new EmbeddedAdmin().settings());
+    more.add(SynodProperties.BUNDLE);
+    String expected = json(List.copyOf(Catalog.of(plugins, more).keys().values()));
     if (Boolean.getBoolean("renew")) {
       Files.writeString(METADATA, expected);
     }

@@ -40,7 +40,7 @@ import org.springframework.context.event.EventListener;
 
 @Tag("slow")
 class SynodAutoConfigurationTest {
-  private static final String PASSWORD = "secret";
+  static final String PASSWORD = "secret";
 
   @TempDir
   private Path directory;
@@ -216,11 +216,11 @@ class SynodAutoConfigurationTest {
   }
 
   /** A PKCS12 file with a certificate that is its own authority. */
-  private static Path store(Path file, String alias, String uri, int days) throws Exception {
+  static Path store(Path file, String alias, String uri, int days) throws Exception {
     assertThat(new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
         "-J-XX:TieredStopAtLevel=1", "-keyalg", "EC", "-keystore", file.toString(), "-storepass",
-        PASSWORD, "-alias", alias, "-dname", "CN=" + alias, "-ext", "san=uri:" + uri,
+        PASSWORD, "-alias", alias, "-dname", "CN=" + alias, "-ext", "san=ip:127.0.0.1,uri:" + uri,
         "-validity", Integer.toString(days)).start().waitFor()).isZero();
     return file;
   }

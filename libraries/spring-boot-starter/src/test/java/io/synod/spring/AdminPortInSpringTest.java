@@ -1,0 +1,109 @@
+package io.synod.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
+
+@Tag("slow")
+class AdminPortInSpringTest {
+  private static final Map<String, String> OWNERS =
+      Map.of("n1", "synod:node:n1", "bob", "synod:read:bob");
+
+  @TempDir
+  private static Path keys;
+
+  /** Each owner gets a directory of PEM files, and all trust each other. */
+  @BeforeAll
+  static void issueCertificates() throws Exception {
+    char[] password = SynodAutoConfigurationTest.PASSWORD.toCharArray();
+    StringBuilder trusted = new StringBuilder();
+    for (String owner : OWNERS.keySet()) {
+      Path own = Files.createDirectory(keys.resolve(owner));
+      KeyStore store = KeyStore.getInstance(SynodAutoConfigurationTest.store(
+          own.resolve("store.p12"), owner, OWNERS.get(owner), 100).toFile(), password);
+      String certificate = pem("CERTIFICATE", store.getCertificate(owner).getEncoded());
+      Files.writeString(own.resolve("tls.crt"), certificate);
+      Files.writeString(
+          own.resolve("tls.key"), pem("PRIVATE KEY", store.getKey(owner, password).getEncoded()));
+      trusted.append(certificate);
+    }
+    Files.writeString(keys.resolve("n1/ca.crt"), trusted);
+    Files.createFile(keys.resolve("users"));
+  }
+
+  private static String pem(String kind, byte[] content) {
+    return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n"
+        .formatted(kind, Base64.getMimeEncoder().encodeToString(content));
+  }
+
+  private static Map<String, Object> bundles() {
+    Map<String, Object> all = new HashMap<>();
+    for (String name : List.of("n1", "bob", "stranger")) {
+      String bundle = "spring.ssl.bundle.pem." + name;
+      all.put(bundle + ".truststore.certificate", "file:" + keys.resolve("n1/ca.crt"));
+      if (OWNERS.containsKey(name)) {
+        all.put(bundle + ".keystore.certificate", "file:" + keys.resolve(name + "/tls.crt"));
+        all.put(bundle + ".keystore.private-key", "file:" + keys.resolve(name + "/tls.key"));
+      }
+    }
+    return all;
+  }
+
+  private static int ask(ConfigurableApplicationContext application, String user, String method,
+      String path) throws Exception {
+    String address = application.getEnvironment().getProperty("synod.admin.listen");
+    return HttpClient.newBuilder()
+        .sslContext(application.getBean(SslBundles.class).getBundle(user).createSslContext())
+        .build().send(HttpRequest.newBuilder(URI.create("https://" + address + path))
+            .header("Content-Type", "application/json")
+            .method(method, HttpRequest.BodyPublishers.noBody()).build(),
+            HttpResponse.BodyHandlers.discarding()).statusCode();
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+
+  @ParameterizedTest(name = "host: {0}, bundle: {1}")
+  @CsvSource({"false, false", "false, true", "true, true"})
+  void thePortHasTheCertificateOfTheNodeAndChecksRoles(
+      boolean isHost, boolean hasBundle, @TempDir Path data) throws Exception {
+    try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
+        isHost ? HostInSpringTest.WithMachines.class : SynodAutoConfigurationTest.Application.class)
+        .web(WebApplicationType.NONE).properties(bundles())
+        .properties("spring.config.name=none", "synod.node=n1", "synod.members=n1@127.0.0.1:1",
+            "synod.transport=local", "synod.data=" + data, "synod.users=" + keys.resolve("users"),
+            "synod.admin.listen=127.0.0.1:" + freePort(), "synod.admin.maxConnections=9",
+            hasBundle ? "synod.ssl.bundle=n1" : "synod.keys=" + keys.resolve("n1")).run()) {
+      assertThat(ask(application, "stranger", "GET", "/live")).isEqualTo(200);
+      assertThat(ask(application, "stranger", "GET", "/metrics")).isEqualTo(401);
+      assertThat(ask(application, "bob", "GET", "/metrics")).isEqualTo(200);
+      assertThat(ask(application, "bob", "POST", "/unknown")).isEqualTo(403);
+      assertThat(ask(application, "n1", "POST", "/unknown")).isEqualTo(404);
+    }
+  }
+}
