@@ -25,6 +25,7 @@
   </dependencyManagement>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-spring-boot-starter</artifactId></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-admin</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-typed</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-typed-rocksdb</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>

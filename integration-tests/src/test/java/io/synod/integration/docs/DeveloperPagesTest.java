@@ -120,7 +120,7 @@ class DeveloperPagesTest extends PageTest {
   }
 
   @Test
-  void threeHostsOfTheWalletServiceMoveMoney() {
+  void threeHostsOfTheWalletServiceMoveMoneyAndOneSavesAllGroups() {
     shell.run("export SYNOD_MEMBERS=" + MEMBERS.replace('n', 'h'));
     Map<Boolean, List<String>> isRequest = withBuiltJar("wallet", Section.WALLET.commands())
         .stream().collect(Collectors.partitioningBy(command -> command.startsWith("curl")));
@@ -128,5 +128,8 @@ class DeveloperPagesTest extends PageTest {
     shell.awaitOutput(Pattern.compile("Started WalletService"), 3);
     assertThat(shell.run(isRequest.get(true)).lines())
         .containsSubsequence("100", "70", "30", "100");
+
+    shell.run("kill -9 $(jobs -p); wait");
+    assertThat(shell.run(Section.SPRING_REPAIR.commands())).contains("3 of 3: wallets-");
   }
 }

@@ -71,6 +71,7 @@ enum Section {
   TRACE("docs/simulation.md", "## Traces"),
   SABOTAGE("docs/simulation.md", "## Mutations"),
   SPRING("docs/spring.md", "# Spring Boot"),
+  SPRING_REPAIR("docs/spring.md", "## Repair"),
   WALLET("docs/wallet.md", "## Run it"),
   HISTORY("docs/testing.md", "## Check a history of any system"),
   DISK_NODES("docs/disk.md", "## Run three nodes"),

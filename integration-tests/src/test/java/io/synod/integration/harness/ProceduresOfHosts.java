@@ -261,7 +261,12 @@ public final class ProceduresOfHosts implements AutoCloseable {
         "shard-0 .* nothing\\s+shard-1 .* writes after [^$]*shard-2 .* everything");
     assertThat(Procedures.content(servers.data(survivor))).containsExactlyEntriesOf(files);
     command.add("--accept-data-loss");
-    if (!cluster.isApplication()) {
+    if (cluster.isApplication()) {
+      assertThat(cluster.offline(command.stream()
+          .map(word -> word.toString().replace("$Machines", "$Misspelled")).toArray()).refused())
+          .contains("cannot be created").doesNotContain("everything");
+      command.add("-Dsynod.listen=0.0.0.0:1"); // as if its builder had the certificates
+    } else {
       assertThat(cluster.offline(Stream.concat(command.stream(), Stream.of("-Dsynod.kv.shards=4"))
           .toArray()).refused()).contains("synod.kv.shards=3");
     }

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The operator's commands on an application with a typed state, which has {@code synod-admin}. */
+/** What only an application needs for its operation. {@code ProceduresTest} has the rest. */
 @Tag("slow")
 public class OperatedApplicationTest {
   private static final Types<Till> TYPES = Types.of(1, Till.class).add(2, Pay.class);
@@ -101,10 +101,6 @@ public class OperatedApplicationTest {
     return kept(StateClient.of(TYPES, cluster)).submit(new Pay(amount));
   }
 
-  private long pay(Host host, long amount) {
-    return kept(StateClient.of(TYPES, host)).group("till").submit(new Pay(amount));
-  }
-
   private Host host(String cluster) throws Exception {
     return kept(Synod.host().configuration(file(cluster, 0, 1))
         .machines(group -> new Tills().get()).start());
@@ -145,7 +141,9 @@ public class OperatedApplicationTest {
 
     Path next = file("new", 0, 1);
     assertThat(synod(1, "restore", "--config", next, backup)).contains("--machine");
-    synod(0, "restore", "--config", next, "--machine", MACHINE, backup);
+    // The application could have certificates that its file does not name.
+    synod(0, "restore", "--config", next, "--machine", MACHINE, backup, "-D",
+        "synod.listen=0.0.0.0:" + ports.get(0));
     assertThat(pay(kept(builder(next).start()), 1)).isEqualTo(44);
   }
 
@@ -165,10 +163,6 @@ public class OperatedApplicationTest {
     assertThat(synod(1, "members", "force", "--config", survivor, "--cluster", "new", "--data",
         data, "--accept-data-loss")).contains("nothing was written", "--machine");
     assertThat(data).doesNotExist();
-    synod(0, "members", "force", "--config", survivor, "--cluster", "new", "--data", data,
-        "--accept-data-loss", "--machine", MACHINE);
-    assertThat(pay(kept(builder(file("new", 0, 1)).start()), 1)).isEqualTo(44);
-    stopAll();
 
     NodeBuilder inJava = builder(survivor);
     try (StoppedNode stopped = builder(survivor).readStopped()) {
@@ -223,24 +217,6 @@ public class OperatedApplicationTest {
     assertThat(host.hosts().get(0).labels()).containsEntry("admin", admin(0));
     awaitMetrics("synod_requests_total.*client.. [1-9].*", "synod_log_decided [1-9].*",
         "synod_connections.*client.. [1-9].0");
-  }
-
-  @Test
-  void hostsAreRecovered() throws Exception {
-    Host old = host("old");
-    await().atMost(Duration.ofMinutes(1)).until(() -> page("/ready").contains("true"));
-    synod(0, "groups", "create", "till", "--server", admin(0));
-    pay(old, 43);
-    assertThat(page("/metrics")).contains("synod_host_copies");
-    stopAll();
-    Path rescue = directory.resolve("rescue");
-
-    synod(0, "hosts", "recover", "--config", file("old", 0, 1), "--to", rescue, "--machine",
-        MACHINE, "--accept-data-loss", directory.resolve("old0"));
-    Host next = host("new");
-    synod(0, "restore", "--server", admin(0), rescue);
-
-    assertThat(pay(next, 1)).isEqualTo(44);
   }
 
   @Test

@@ -66,6 +66,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    return machine.whileLoaded(this::run);
+  }
+
+  private int run() {
     if (hosts.isWanted() ? config != null || !overrides.isEmpty() || machine.isGiven()
         : config == null) {
       throw CommandFailedException.usage("give either --config for the first node of a cluster, or"
@@ -93,11 +97,12 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private void restoreNode() throws IOException, InvalidConfigurationException {
-    NodeConfig node = ConfigurationLoader.required(config, overrides);
+    NodeConfig node = machine.configuration(config, overrides);
     ConfigurationLoader.warn(node.warnings(), spec.commandLine().getErr());
     ApplicationHosts own = DefaultApplication.installed().hosts();
-    String intoHosts = "start the new hosts with " + own.restoring().key()
-        + " = true, and give the admin port of one with --server instead of --config";
+    String intoHosts = "start the new hosts"
+        + (machine.isGiven() ? "" : " with " + own.restoring().key() + " = true")
+        + ", and give the admin port of one with --server instead of --config";
     if (own.areIn(node.settings())) {
       throw CommandFailedException.usage(config + " is the file of a host: " + intoHosts);
     } else if (Files.isDirectory(backup)) {

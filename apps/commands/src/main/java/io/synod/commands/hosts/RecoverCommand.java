@@ -11,6 +11,7 @@ import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.host.StoppedHosts;
 import io.synod.runtime.host.SurvivingGroup;
 import io.synod.runtime.host.backup.Blocking;
@@ -148,13 +149,17 @@ abstract class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    return machine.whileLoaded(this::run);
+  }
+
+  private int run() {
     if (Files.exists(to)) {
       throw CommandFailedException.usage(
           to + " exists. If this command has written it, restore it; or choose another --to");
     } else if (!Files.isWritable(to.toAbsolutePath().getParent())) {
       throw CommandFailedException.usage("cannot create " + to + ": choose another --to");
     }
-    NodeConfig keys = ConfigurationLoader.required(config, overrides);
+    NodeConfig keys = machine.configuration(config, overrides);
     if (!machine.isGiven() && !own.areIn(keys.settings())) {
       throw CommandFailedException.usage(config + " has no " + own.groups().key()
           + ": give the file of a host. For a single node, use 'synod members force'. "
@@ -180,7 +185,8 @@ abstract class RecoverCommand implements Callable<Integer> {
         .machines(group -> machine.isGiven() ? machine.createFor(group)
             : own.machine(keys.settings(), group));
     overrides.forEach(builder::set);
-    return builder;
+    // Nothing listens, but another address would need the certificates of the application.
+    return machine.isGiven() ? builder.set(RuntimeSettings.LISTEN.key(), "127.0.0.1:1") : builder;
   }
 
   /** With another number, each backup would name the wrong slots. */
@@ -203,6 +209,7 @@ abstract class RecoverCommand implements Callable<Integer> {
       for (String name : groups(hosts)) {
         progress.show("reading " + name);
         groups.add(hosts.read(name));
+        machine.requireAllCreated();
       }
       RecoveryReport report = new RecoveryReport(groups, hosts.absent());
       Consumer<String> lines = output.lines(progress);

@@ -70,7 +70,11 @@ final class ForceNewClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeConfig lost = ConfigurationLoader.required(config, overrides);
+    return machine.whileLoaded(this::run);
+  }
+
+  private int run() {
+    NodeConfig lost = machine.configuration(config, overrides);
     if (DefaultApplication.installed().hosts().areIn(lost.settings())) {
       throw CommandFailedException.failed(config + " is the file of a host: use 'synod hosts"
           + " recover' if its placement service is lost, or 'synod groups recover' for one group");
@@ -113,7 +117,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
     keys.putAll(changed);
     keys.put(RuntimeSettings.NODE.key(), lost.node().name()); // only its old store may tell it
     try {
-      NodeConfig founder = ConfigurationLoader.required(config, keys);
+      NodeConfig founder = machine.configuration(config, keys);
       Optional<String> refusal = NewClusterFounder.refusal(founder);
       if (refusal.isPresent()) {
         throw CommandFailedException.usage(refusal.get() + ", or choose another --cluster");
