@@ -216,7 +216,8 @@ abstract class RecoverCommand implements Callable<Integer> {
       lines.accept(report.text());
       if (groups.stream().noneMatch(SurvivingGroup::hasData)) {
         throw output.failure(report.fields(false), "no replica with data was found, so nothing was"
-            + " written. Name the directories of other hosts, or restore a backup");
+            + " written. Name the directories of other hosts, or restore a backup"
+            + (machine.isGiven() ? ". If replicas cannot be read, first check --machine" : ""));
       } else if (!accepted) {
         output.print(report.fields(false),
             "Nothing was written. Repeat with --accept-data-loss to write " + to + ".");
