@@ -68,9 +68,12 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
     return Health.of(node).thenApply(own -> own.and(ports.get()));
   }
 
+  /** An application outlives its node, so this names the failure that has stopped it. */
   @Override
   public CompletionStage<Map<String, Object>> status() {
-    return describe(node, ports);
+    CompletableFuture<Void> stopped = node.stopped().toCompletableFuture();
+    return stopped.isCompletedExceptionally() ? stopped.thenApply(never -> Map.of())
+        : describe(node, ports);
   }
 
   @Override

@@ -240,7 +240,8 @@
     if (Date.now() - heard > 6000) {
       byId('health').textContent = 'This node does not answer';
       byId('health').className = 'bad';
-      byId('advice').textContent = 'Open the dashboard of another node.';
+      byId('advice').textContent =
+        'Open the dashboard of another node. If this one has stopped, synod status says why.';
     }
   }, 1000);
   heard = Date.now();

@@ -3,7 +3,6 @@ package io.synod.integration.harness;
 import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static io.synod.testkit.cluster.RealCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.membership.Seat;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -309,9 +307,8 @@ public final class Procedures {
   /** The failure of a node names the setting. */
   private Optional<String> skip() throws Exception {
     servers.notes(cluster.first()).submitAsync(new Notes.Bug());
-    Map<String, String> advice = Notes.Bug.awaitAdvice(() -> servers.running().stream()
-        .map(index -> servers.node(index).stopped()).filter(Future::isDone)
-        .map(stopped -> catchThrowable(stopped::get)).toList().toString());
+    Map<String, String> advice = Notes.Bug.awaitAdvice(() -> cluster.processes().stream()
+        .map(seat -> servers.at(seat.id(), "status").text()).toList().toString());
     servers.close();
     for (Seat seat : cluster.processes()) {
       servers.start(seat.id(), advice);

@@ -318,7 +318,7 @@ class OldCopyTest {
     assertThat(accepts("n3")).isTrue();
   }
 
-  /** Passive acceptors remember no starts, so here no quorum of peers could answer. */
+  /** These passive acceptors keep no marks, so no quorum of peers could answer. */
   @Test
   void besideManyPassiveAcceptorsAMajorityOfTheProcessesIsEnough() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());

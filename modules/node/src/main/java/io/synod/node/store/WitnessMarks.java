@@ -52,6 +52,7 @@ final class WitnessMarks {
   /** The witnesses that have recorded this start, in any round since the members changed. */
   private final Set<NodeId> marked = new TreeSet<>();
   private final PassiveAcceptors stores;
+  private Set<NodeId> auxiliaries = Collections.emptySet();
   private long question;
   private boolean started;
   private final PeriodicTask renewal;
@@ -88,6 +89,7 @@ final class WitnessMarks {
   void members(Configuration configuration) {
     witnesses.clear();
     marked.clear();
+    auxiliaries = configuration.auxiliaries();
     boolean votes = configuration.acceptors().contains(context.self());
     configuration.passive().stream().map(Member::id)
         .filter(id -> votes || configuration.isAuxiliary(id))
@@ -151,10 +153,14 @@ final class WitnessMarks {
     }
   }
 
-  /** Whether a witness that has not failed has yet to compare its mark, or to record this start. */
+  /**
+   * Whether an auxiliary that has not failed has yet to compare its mark, or to record this start.
+   * Other passive acceptors hold up a start only if the quorum needs them.
+   */
   boolean isAwaited() {
-    return witnesses.entrySet().stream().anyMatch(witness -> witness.getValue() != Stage.RECORDED
-        && witness.getValue() != Stage.UNMARKED && stores.failure(witness.getKey()).isEmpty());
+    return witnesses.entrySet().stream().filter(witness -> auxiliaries.contains(witness.getKey()))
+        .anyMatch(witness -> witness.getValue() != Stage.RECORDED
+            && witness.getValue() != Stage.UNMARKED && stores.failure(witness.getKey()).isEmpty());
   }
 
   /** The witnesses that count like a peer that has confirmed the store. */

@@ -4,9 +4,7 @@ import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Seat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInput;
 import java.io.DataInputStream;
-import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +27,7 @@ public record NumberedGoal(long number, MemberGoal goal) {
     return new NumberedGoal(number + 1, later);
   }
 
-  public void writeTo(DataOutput out) throws IOException {
+  public void writeTo(DataOutputStream out) throws IOException {
     out.writeLong(number);
     out.writeLong(goal.replaceAfter().toMillis());
     out.writeByte(goal.acceptors());
@@ -40,7 +38,7 @@ public record NumberedGoal(long number, MemberGoal goal) {
   }
 
   /** Refuses an invalid goal with an IllegalArgumentException. */
-  public static NumberedGoal readFrom(DataInput in) throws IOException {
+  public static NumberedGoal readFrom(DataInputStream in) throws IOException {
     long number = in.readLong();
     Duration replaceAfter = Duration.ofMillis(in.readLong());
     int acceptors = in.readByte();

@@ -466,7 +466,7 @@ class ApplierTest {
     byte[] snapshot = state();
     snapshot[3] = 9;
     assertThatThrownBy(() -> restore(snapshot)).isInstanceOf(IOException.class)
-        .hasMessage("the snapshot has format 9, but this release reads format 6: run the release"
+        .hasMessage("the snapshot has format 9, but this release reads format 7: run the release"
             + " that wrote it (this is " + Release.current() + ")");
   }
 
