@@ -15,7 +15,7 @@ import java.util.Optional;
  * when it is set, with {@link Membership#want} or by a command of the state machine.
  *
  * <p>The number of auxiliaries stays. One that has failed is exchanged for a candidate with the
- * role auxiliary, or for a learner if no such candidate is spare. Proposers and passive acceptors
+ * role auxiliary, or for a learner while no such spare answers. Proposers and passive acceptors
  * stay as they are.
  *
  * @param candidates at most 32 processes, which need not run yet. Earlier

@@ -60,7 +60,7 @@ public final class GoalRequests {
   private Optional<String> waitsFor() {
     MemberGoal goal = log.stored().goal();
     List<String> gaps = goal.isNone() || !keepsReplica() ? List.of()
-        : new Roster(goal, members.active()).gaps(id -> !isAvailable(id));
+        : new Roster(goal, members.active()).gaps(id -> !isAvailable(id) || automatic.misses(id));
     return gaps.isEmpty() ? Optional.empty() : Optional.of(
         String.join("; ", gaps) + automatic.obstacleToGoal().map(why -> "; " + why).orElse(""));
   }

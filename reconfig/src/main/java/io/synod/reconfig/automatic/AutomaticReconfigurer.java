@@ -5,6 +5,7 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -107,12 +108,18 @@ public final class AutomaticReconfigurer {
   }
 
   private void pursue(MemberGoal now) {
-    if (!now.equals(pursuit.map(GoalPursuit::goal).orElse(MemberGoal.NONE))) {
-      tracker.askCandidates(List.of());
-      pursuit = now.isNone() ? Optional.empty()
-          : Optional.of(new GoalPursuit(context, now, latest, detector, tracker, returning));
+    if (now.isNone()) {
+      pursuit.ifPresent(over -> tracker.askCandidates(List.of()));
+      pursuit = Optional.empty();
+    } else if (pursuit.isEmpty()) {
+      pursuit = Optional.of(new GoalPursuit(context, latest, detector, tracker, returning));
     }
-    pursuit.ifPresent(GoalPursuit::onRollCall);
+    pursuit.ifPresent(its -> its.onRollCall(now));
+  }
+
+  /** Whether this node leads a cluster with a goal, and gets no answer from that member. */
+  public boolean misses(NodeId id) {
+    return pursuit.filter(its -> its.misses(id)).isPresent();
   }
 
   /** Why the cluster gets no closer to its goal, if this node leads. */

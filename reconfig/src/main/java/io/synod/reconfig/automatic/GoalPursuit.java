@@ -24,8 +24,7 @@ import java.util.TreeMap;
 
 /**
  * Watches the members and the candidates while this node leads a cluster with a goal, and says
- * which {@link NextStep} is due. Each leadership and each goal has its own, so time-outs begin
- * afresh.
+ * which {@link NextStep} is due. Each leadership has its own, so time-outs begin afresh.
  */
 final class GoalPursuit {
   /** A member that is suspended so often, each time within {@link #LONGEST_DOUBT}, has failed. */
@@ -36,7 +35,6 @@ final class GoalPursuit {
   private static final long LONGEST_DOUBT = Durations.SELDOM;
 
   private final NodeContext context;
-  private final MemberGoal goal;
   private final LatestEra latest;
   private final FailureDetector detector;
   private final ActiveConfiguration tracker;
@@ -45,7 +43,11 @@ final class GoalPursuit {
   private final Map<NodeId, Long> failedAt = new TreeMap<>();
   private final Map<NodeId, Suspensions> suspensions = new TreeMap<>();
   private List<NodeId> suspended = List.of();
+  private MemberGoal goal = MemberGoal.NONE;
   private long askedAt;
+
+  /** At first all get the time to answer. After a refusal, other changes get their turn. */
+  private long restsUntil;
 
   /** The search asks the quorum plugin very often, so it is repeated only for other facts. */
   private Optional<Planned> planned = Optional.empty();
@@ -55,23 +57,25 @@ final class GoalPursuit {
 
   private record Planned(Era era, NextStep.Facts facts, NextStep.Plan plan) {}
 
-  GoalPursuit(NodeContext context, MemberGoal goal, LatestEra latest, FailureDetector detector,
+  GoalPursuit(NodeContext context, LatestEra latest, FailureDetector detector,
       ActiveConfiguration tracker, ReturningMembers returning) {
     this.context = context;
-    this.goal = goal;
     this.latest = latest;
     this.detector = detector;
     this.tracker = tracker;
     this.returning = returning;
     this.begun = now();
     this.askedAt = begun - LONGEST_DOUBT;
+    this.restsUntil = begun + Durations.WATCH;
   }
 
   MemberGoal goal() {
     return goal;
   }
 
-  void onRollCall() {
+  void onRollCall(MemberGoal stored) {
+    refusal = refusal.filter(why -> stored.equals(goal));
+    goal = stored;
     Roster roster = new Roster(goal, latest.last());
     askThoseThatDoNotReport(roster);
     countSuspensions();
@@ -127,9 +131,8 @@ final class GoalPursuit {
         ? Condition.UNPROVEN : Condition.READY;
   }
 
-  /** At first all get the time to answer. */
   Optional<Due> due() {
-    return step().filter(any -> now() - begun >= Durations.WATCH)
+    return step().filter(any -> now() - restsUntil >= 0)
         .map(step -> new Due(Kind.GOAL, latest.era(), step.wanted(), step.why()));
   }
 
@@ -142,10 +145,17 @@ final class GoalPursuit {
   void ended(Due change, ChangeOutcome outcome) {
     if (outcome instanceof ChangeOutcome.Refused refused && due().equals(Optional.of(change))) {
       refusal = Optional.of("the last step was refused: " + refused.reason());
+      restsUntil = now() + SHORTEST_DOUBT / 2;
       step().orElseThrow().newcomers().forEach(id -> failedAt.put(id, now()));
     } else if (outcome instanceof ChangeOutcome.Active) {
       refusal = Optional.empty();
     }
+  }
+
+  /** Only the leader asks auxiliaries often enough to know this. */
+  boolean misses(NodeId id) {
+    return now() - begun >= Durations.WATCH && planned
+        .map(last -> last.facts().conditions().get(id)).filter(its -> !its.answers()).isPresent();
   }
 
   /** Why the cluster gets no closer to the goal. */

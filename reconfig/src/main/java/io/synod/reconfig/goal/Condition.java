@@ -13,7 +13,7 @@ public enum Condition {
   /** The same, but only because its store is new: it answers and has caught up. */
   EMPTIED;
 
-  boolean answers() {
+  public boolean answers() {
     return this == READY || this == UNPROVEN;
   }
 

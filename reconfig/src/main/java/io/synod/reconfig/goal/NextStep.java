@@ -56,7 +56,7 @@ public final class NextStep {
   private Optional<Step> first() {
     return shrink().or(() -> repair(Role.ACCEPTOR)).or(() -> repair(Role.AUXILIARY))
         .or(this::add).or(this::grow).or(() -> move(Role.ACCEPTOR)).or(() -> move(Role.AUXILIARY))
-        .or(this::remove);
+        .or(this::remove).or(this::spread);
   }
 
   private Optional<Step> add() {
@@ -66,35 +66,55 @@ public final class NextStep {
         .filter(this::isAllowed).findFirst();
   }
 
+  /** Last, so that a goal with wrong addresses costs no replica. */
   private Optional<Step> remove() {
-    return Optional.of(now.unwanted(Role.LEARNER)).filter(ids -> !ids.isEmpty())
+    return Optional.of(now.unwanted(Role.LEARNER))
+        .filter(ids -> !ids.isEmpty() && now.unwanted(Role.ACCEPTOR).isEmpty())
         .map(ids -> new Step(now.without(ids).configuration(), List.of(),
             "the goal does not have the learners " + ids))
         .filter(this::isAllowed);
   }
 
-  /** As many at once as possible, because the quorums need not fit the sizes between. */
+  /**
+   * As many at once as possible, because the quorums need not fit the sizes between. A part of them
+   * only if that helps: two acceptors fail twice as often as one.
+   */
   private Optional<Step> grow() {
     List<NodeId> spares = ready(now.spares(Role.ACCEPTOR));
     int count = Math.min(now.shortage(), spares.size());
     return count <= 0 ? Optional.empty() : strongest(choices(spares, count).stream()
-        .map(ids -> resized(now.with(ids, Role.ACCEPTOR), ids))).filter(this::isAsTolerant);
+        .map(ids -> resized(now.with(ids, Role.ACCEPTOR), ids))).filter(this::isAsTolerant)
+        .filter(step -> count == now.shortage() || gain(step) > 0);
   }
 
   /** All that stay must answer. Among equal choices, the leader and the first candidates stay. */
   private Optional<Step> shrink() {
-    if (now.shortage() >= 0) {
+    List<NodeId> order = now.candidates(Role.ACCEPTOR);
+    int wanted = now.goal().acceptors();
+    if (now.shortage() >= 0 || order.stream().filter(this::answers).count() < wanted) {
       return Optional.empty();
     }
-    List<NodeId> order = now.candidates(Role.ACCEPTOR);
     List<NodeId> acceptors = now.members(Role.ACCEPTOR);
-    List<NodeId> answering = acceptors.stream().filter(this::answers)
-        .sorted(Comparator.comparing((NodeId id) -> !order.contains(id))
+    List<NodeId> living = acceptors.stream().filter(id -> !condition(id).hasFailed())
+        .sorted(Comparator.comparing((NodeId id) -> !answers(id))
+            .thenComparing(id -> !order.contains(id))
             .thenComparing(id -> !id.equals(facts.leader())).thenComparing(order::indexOf))
         .toList();
-    return strongest(choices(answering, now.goal().acceptors()).stream()
+    return strongest(choices(living, wanted).stream()
         .map(staying -> acceptors.stream().filter(id -> !staying.contains(id)).toList())
-        .map(leaving -> resized(now.with(leaving, Role.LEARNER), List.of())));
+        .map(leaving -> resized(now.with(leaving, Role.LEARNER), List.of())))
+        .filter(step -> new Roster(now.goal(), step.wanted()).members(Role.ACCEPTOR).stream()
+            .allMatch(this::answers));
+  }
+
+  /** A site may have been away when the votes were given. This ends, because strength rises. */
+  private Optional<Step> spread() {
+    List<NodeId> spares = ready(now.spares(Role.ACCEPTOR));
+    long present = strength(now.configuration());
+    return now.shortage() != 0 || spares.isEmpty() ? Optional.empty()
+        : exchanges(now.members(Role.ACCEPTOR), Role.ACCEPTOR, spares, "adds less to the quorums")
+            .map(Exchange::step).filter(step -> strength(step.wanted()) > present)
+            .filter(this::isAsTolerant).findFirst();
   }
 
   private Step resized(Roster after, List<NodeId> newcomers) {
@@ -110,7 +130,7 @@ public final class NextStep {
         .map(id -> new Step(now.with(List.of(id), role).configuration(), List.of(id),
             id + " has a new store"))
         .filter(this::isAllowed).findFirst()
-        .or(() -> exchanges(failed, role, ready(now.spares(role)), "has failed")
+        .or(() -> exchanges(failed, role, ready(now.substitutes(role)), "has failed")
             .filter(this::keepsQuorums).map(Exchange::step).filter(this::isAsTolerant).findFirst());
   }
 
@@ -155,9 +175,17 @@ public final class NextStep {
   /** The first of the strongest. */
   private Optional<Step> strongest(Stream<Step> steps) {
     return steps.filter(this::isAllowed)
-        .map(step -> Map.entry(step, shape(step.wanted()).strength()))
+        .map(step -> Map.entry(step, strength(step.wanted())))
         .reduce((best, next) -> next.getValue() > best.getValue() ? next : best)
         .map(Map.Entry::getKey);
+  }
+
+  private long strength(Configuration configuration) {
+    try {
+      return shape(configuration).strength();
+    } catch (IllegalArgumentException e) {
+      return 0; // the quorums do not fit these members
+    }
   }
 
   private QuorumShape shape(Configuration configuration) {
@@ -166,13 +194,21 @@ public final class NextStep {
 
   private boolean isAllowed(Step step) {
     Verdict verdict = rules.judge(now.configuration(), step.wanted(), answersAfter(step));
-    return passes(verdict.refusal().or(verdict::obstacle));
+    return passes(verdict.refusal()) && holds(verdict.obstacle().isEmpty(),
+        "too few of " + step.wanted().acceptors() + " answer for the next step");
   }
 
   private boolean isAsTolerant(Step step) {
-    return isAllowed(step) && holds(tolerated(step.wanted(), answersAfter(step))
-            >= tolerated(now.configuration(), this::answers),
+    return isAllowed(step) && holds(gain(step) >= 0,
         "the acceptors " + step.wanted().acceptors() + " would tolerate fewer failures");
+  }
+
+  /** How many more failures are tolerated, now and when all are back, whichever is less. */
+  private int gain(Step step) {
+    Configuration before = now.configuration();
+    return Math.min(tolerated(step.wanted(), answersAfter(step)) - tolerated(before, this::answers),
+        tolerated(Suspension.lifted(step.wanted()), any -> true)
+            - tolerated(Suspension.lifted(before), any -> true));
   }
 
   private int tolerated(Configuration configuration, Predicate<NodeId> answers) {

@@ -42,16 +42,21 @@ public record Roster(MemberGoal goal, Configuration configuration) {
 
   /** The nodes without a vote that may take the place of a member with that role. */
   List<NodeId> spares(Role role) {
-    List<NodeId> marked = outside().stream().filter(seat -> seat.role() == Role.AUXILIARY)
-        .map(Member::id).toList();
-    return role == Role.AUXILIARY && !marked.isEmpty() ? marked
-        : candidates(Role.ACCEPTOR).stream().filter(members(Role.LEARNER)::contains).toList();
+    return candidates(role).stream().filter(role.learns() ? members(Role.LEARNER)::contains
+        : id -> configuration.member(id).isEmpty()).toList();
+  }
+
+  /** The same after a failure: a learner that is not needed otherwise can be an auxiliary. */
+  List<NodeId> substitutes(Role role) {
+    int needed = shortage() + unwanted(Role.ACCEPTOR).size();
+    return role.learns() || needed > 0 ? spares(role)
+        : Stream.concat(spares(role).stream(), spares(Role.ACCEPTOR).stream()).toList();
   }
 
   /** The members that the goal does not want in that role. */
   List<NodeId> unwanted(Role role) {
     List<NodeId> ids = new ArrayList<>(members(role));
-    ids.removeAll(candidates(Role.ACCEPTOR));
+    ids.removeAll(role.learns() ? candidates(Role.ACCEPTOR) : List.of());
     ids.removeAll(candidates(role));
     return role == Role.AUXILIARY && candidates(role).isEmpty() ? List.of() : ids;
   }
@@ -89,23 +94,35 @@ public record Roster(MemberGoal goal, Configuration configuration) {
       gaps.add("there are " + members(Role.ACCEPTOR).size() + " acceptors instead of "
           + goal.acceptors());
     }
+    if (shortage() + unwanted(Role.ACCEPTOR).size() > 0) {
+      Stream.of(Role.AUXILIARY, Role.PROPOSER).flatMap(role -> members(role).stream())
+          .filter(candidates(Role.ACCEPTOR)::contains).forEach(
+              id -> gaps.add(id + " keeps its role and does not count: name a further candidate"));
+    }
     for (Role role : List.of(Role.ACCEPTOR, Role.AUXILIARY, Role.LEARNER)) {
       String the = "the " + role.name().toLowerCase(Locale.ROOT) + " ";
       unwanted(role).forEach(id -> gaps.add(the + id + " has yet to give up that role"));
-      members(role).stream().filter(isAway).forEach(id -> gaps.add(the + id + (role.votes()
-          ? " does not vote, and a spare candidate takes its place after "
-              + goal.replaceAfter().toSeconds() + " s"
-          : " does not answer: start it, or take it out of the goal")));
+      members(role).stream().filter(isAway).forEach(id -> gaps.add(the + id + aboutAbsence(role)));
     }
     for (Seat seat : goal.candidates()) {
       Optional<Member> member = configuration.member(seat.id());
       if (member.isEmpty() && seat.role().learns()) {
-        gaps.add("the candidate " + seat + " is no member yet: start it if it does not run");
+        gaps.add("the candidate " + seat + " is no member yet: start it, or check its address");
       } else if (member.filter(now -> !now.acceptor().equals(seat.acceptor())).isPresent()) {
         gaps.add(seat.id() + " has the address " + member.get().displayAddress()
-            + ": correct the goal, or move it with 'synod members replace'");
+            + ": correct the goal, or run 'synod members replace " + seat.id() + " "
+            + seat.as(Suspension.lifted(configuration).member(seat.id()).orElseThrow().role())
+            + "'");
       }
     }
     return gaps;
+  }
+
+  private String aboutAbsence(Role role) {
+    if (!role.votes()) {
+      return " does not answer: start it, or take it out of the goal";
+    }
+    return substitutes(role).isEmpty() ? " does not vote, and there is no spare candidate: start it"
+        : " does not vote, and is to be replaced after " + goal.replaceAfter().toSeconds() + " s";
   }
 }

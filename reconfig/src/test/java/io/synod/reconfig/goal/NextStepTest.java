@@ -69,6 +69,10 @@ class NextStepTest {
       moves in the site  | sites       | a1 b1 c1 | a1 b1 a2 c2    | 3 | c2 AWAY   | same site
       grows into a site  | sites       | a1 b1    | a1 b1 a2 c1    | 3 |           | [a1, b1, c1]
       keeps all sites    | sites       | a a2 b c | a a2 b c       | 3 |           | [a, b, c]
+      awaits a short gap | sites       | a a2 b c | a a2 b c       | 3 | c AWAY    | too few
+      spreads over sites | sites       | a1 a2 b1 | a1 a2 b1 c1    | 3 |           | [a2, b1, c1]
+      avoids two voters  | majority    | a        | a b c          | 3 | c AWAY    | nothing
+      survives a typo    | majority    | a b c    | x              | 1 | x AWAY    | no spare
       keeps the rows     | grid:rows=2 | a b d e  | a b d e f c    | 4 | b FAILED  | [a, c, d, e]
       needs a weight     | weighted:a=1,b=1,c=1     | a b c | a b d   | 3 |        | no weight
       keeps tolerance    | weighted:a=1,b=1,c=1,d=9 | a b c | a b c d | 4 |        | fewer failures

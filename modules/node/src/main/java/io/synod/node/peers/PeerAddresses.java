@@ -117,6 +117,6 @@ public final class PeerAddresses {
         .map(id -> id + "@" + searches.get(id).first).toList();
     return moved.isEmpty() ? Optional.empty() : Optional.of("the cluster has stored other addresses"
         + " than " + moved + ", where these members have answered: run 'synod members set' with"
-        + " the present addresses of all members");
+        + " the present addresses and the roles of all members");
   }
 }

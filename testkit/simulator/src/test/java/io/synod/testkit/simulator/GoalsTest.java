@@ -7,6 +7,7 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Era;
+import io.synod.api.model.Role;
 import io.synod.testkit.simulator.network.LinkSet;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +37,20 @@ class GoalsTest {
   }
 
   private static void want(Story story, double seconds, int acceptors, int... candidates) {
-    MemberGoal goal = candidates.length == 0 ? MemberGoal.NONE : new MemberGoal(
-        IntStream.of(candidates).mapToObj(i -> Seat.parse("n" + i + "@n" + i + ":1")).toList(),
-        acceptors, Duration.ofSeconds(3));
+    want(story, seconds, candidates.length == 0 ? MemberGoal.NONE : new MemberGoal(
+        IntStream.of(candidates).mapToObj(GoalsTest::seat).toList(), acceptors,
+        Duration.ofSeconds(3)));
+  }
+
+  private static void want(Story story, double seconds, MemberGoal goal) {
     story.at(seconds, () -> story.node(2).event(
         () -> story.node(2).core().members().goal().want(goal, () -> {}, refusal -> {
           throw refusal;
         })));
+  }
+
+  private static Seat seat(int number) {
+    return Seat.parse("n" + number + "@n" + number + ":1");
   }
 
   private static void voters(Story story, double seconds, int at, String expected) {
@@ -80,11 +88,15 @@ class GoalsTest {
   }
 
   @Test
-  void aFailedAuxiliaryIsReplaced() {
-    run(CHEAP, 12, story -> {
-      want(story, 1, 2, 1, 2, 4);
+  void aLearnerStandsInForAnAuxiliaryUntilThatReturns() {
+    run(CHEAP, 22, story -> {
+      want(story, 1, new MemberGoal(List.of(seat(1), seat(2), seat(3).as(Role.AUXILIARY), seat(4),
+          seat(9).as(Role.AUXILIARY)), 2, Duration.ofSeconds(3)));
       story.at(5, story.node(3)::crash);
-      story.at(11, () -> assertThat(story.members(1).auxiliaries()).hasToString("[n4]"));
+      voters(story, 11, 1, "[n1, n2, n4]");
+      story.at(11, story.node(3)::start);
+      voters(story, 21, 1, "[n1, n2, n3]");
+      story.at(21, () -> assertThat(story.members(1).learners()).hasToString("[n1, n2, n4]"));
     });
   }
 

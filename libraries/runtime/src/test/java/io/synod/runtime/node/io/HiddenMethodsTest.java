@@ -6,7 +6,6 @@ import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.typed.Context;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
