@@ -130,6 +130,30 @@ public abstract class RegisterContract extends PluginContract {
   }
 
   @Test
+  void anAnswerCountsOnlyForTheInstancesThatItNames() {
+    for (int received = 0; received < 3; received++) {
+      new VoteCounting(world(quorum())).lateAnswers(received, N2, N3);
+      new VoteCounting(world(new WriteAllPlugin())).lateAnswers(received, N3);
+    }
+  }
+
+  @Test
+  void repeatedVotesOfOneAcceptorCountOnce() {
+    new VoteCounting(world(new WriteAllPlugin())).repeatedAnswers();
+  }
+
+  @Test
+  void aVoteCountsOnlyInItsBallot() {
+    new VoteCounting(world(new WriteAllPlugin())).answersOfAnEarlierBallot(true);
+    new VoteCounting(world(new WriteAllPlugin())).answersOfAnEarlierBallot(false);
+  }
+
+  @Test
+  void theOwnAcceptorCountsOnlyWhenItHasVoted() {
+    new VoteCounting(world(quorum())).missingOwnVote();
+  }
+
+  @Test
   void readsAndWritesCountTheQuorumsOfTheConfiguration() {
     LayerTestCluster<RegisterNode> world = world(new WriteAllPlugin());
     world.hold(sent -> sent.touches(N2) || sent.touches(N3));

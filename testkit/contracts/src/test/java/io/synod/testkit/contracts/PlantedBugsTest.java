@@ -4,6 +4,7 @@ import static io.synod.testkit.contracts.Altered.argument;
 import static io.synod.testkit.contracts.Altered.around;
 import static io.synod.testkit.contracts.Altered.each;
 import static io.synod.testkit.contracts.Altered.with;
+import static io.synod.testkit.contracts.LayerTestCluster.N1;
 import static io.synod.testkit.contracts.LayerTestCluster.N2;
 import static io.synod.testkit.contracts.LayerTestCluster.N3;
 import static io.synod.testkit.contracts.LayerTestCluster.N4;
@@ -24,12 +25,14 @@ import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.BallotStarted;
 import io.synod.api.message.RegisterMessage.LeadershipConfirmed;
 import io.synod.api.message.RegisterMessage.Promise;
+import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.register.LocalAcceptor;
@@ -38,9 +41,12 @@ import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.testkit.contracts.Altered.Change;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -153,6 +159,56 @@ class PlantedBugsTest {
             })),
         consensus("endless lease", ConsensusContract::aLeaderThatIsCutOffLosesItsLease,
             around(RoundBasedRegister.class, "holdsLease", (args, proceed) -> true)));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> bugsInCountingVotesAreFound() {
+    Consumer<RegisterContract> named =
+        RegisterContract::anAnswerCountsOnlyForTheInstancesThatItNames;
+    return Stream.of(
+        register("2b for all that was sent", named, misreads((reply, all) ->
+            reply instanceof Accepted ? all : reply)),
+        register("stored 1c for all that was sent", named, misreads((reply, all) ->
+            reply instanceof BallotStarted ? all : reply)),
+        register("2b of any ballot", RegisterContract::aVoteCountsOnlyInItsBallot,
+            misreads((reply, all) ->
+                reply instanceof Accepted ? with(reply, "ballot", all.ballot()) : reply)),
+        register("counts messages", RegisterContract::repeatedVotesOfOneAcceptorCountOnce,
+            alsoCountsFor(N3, true)),
+        register("own vote assumed", RegisterContract::theOwnAcceptorCountsOnlyWhenItHasVoted,
+            alsoCountsFor(N1, false)));
+  }
+
+  /** After each answer it hears another, made of that one and of a 2b for all its writes. */
+  private static Change misreads(BiFunction<Reply, Accepted, Reply> other) {
+    return each(RoundBasedRegister.class, "startBallot write onReply", (inner, node) -> {
+      Ballot[] ballot = {Ballot.BOTTOM};
+      InstanceId[] sent = {InstanceId.NONE};
+      return (args, proceed) -> {
+        Object result = proceed.call();
+        if (args[0] instanceof Phase1c phase1c) {
+          ballot[0] = phase1c.ballot();
+        } else if (args[0] instanceof InstanceId instance) {
+          sent[0] = instance;
+        } else if (args[0] instanceof NodeId from) {
+          inner.onReply(from, other.apply((Reply) args[1],
+              new Accepted(ballot[0], LayerTestCluster.incarnation(from), sent[0])));
+        }
+        return result;
+      };
+    });
+  }
+
+  private static Change alsoCountsFor(NodeId other, boolean onlyRepeated) {
+    return each(RoundBasedRegister.class, "onReply", (inner, node) -> {
+      Set<Accepted> heard = new HashSet<>();
+      return (args, proceed) -> {
+        if (args[1] instanceof Accepted vote && !(onlyRepeated && heard.add(vote))) {
+          inner.onReply(other, with(vote, "incarnation", LayerTestCluster.incarnation(other)));
+        }
+        return proceed.call();
+      };
+    });
   }
 
   @TestFactory
