@@ -25,6 +25,7 @@ enum Section {
   FAULTS("docs/fault-tests.md", "# Fault tests with real processes"),
   FAULTS_IN_HOSTS("docs/fault-tests.md", "## Test hosts"),
   FAULTS_IN_UPGRADE("docs/fault-tests.md", "## Test an upgrade"),
+  FAULTS_IN_STORAGE("docs/fault-tests.md", "## Test that a storage fsyncs"),
   FAULTS_IN_OWN_MACHINE("docs/fault-tests.md", "## Test your own state machine"),
   FIGURES("docs/figures.md", "# The measurements of the paper, repeated"),
   DEBIAN("docs/installation.md", "## Debian and Ubuntu"),

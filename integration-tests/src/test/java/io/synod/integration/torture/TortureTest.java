@@ -1,17 +1,16 @@
 package io.synod.integration.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.synod.api.plugin.Plugin;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.integration.packaging.ThisBuild;
 import io.synod.tools.cluster.ServerProcess;
+import io.synod.tools.torture.cluster.Sandbox;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +29,7 @@ class TortureTest {
   private static final String PATIENT = "--seed 1 --clients 2 --recovery-timeout 300 ";
   /** For runs that wait until the time is over. It must still suffice to found the cluster. */
   private static final String IMPATIENT = "--seed 1 --recovery-timeout 20 ";
+  private static final String POWER_FAILURE = "--faults power-failure-all -D synod.storage=rocksdb";
   private static final String REJECT = "return new Outcome.Rejected(Reason.STATE_MACHINE, \"\");";
   private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
@@ -43,7 +43,7 @@ class TortureTest {
   }
 
   private Result torture(String options, String... more) throws Exception {
-    return run(String.join(File.pathSeparator, ThisBuild.classPath(), brokenPlugins().toString(),
+    return run(String.join(File.pathSeparator, ThisBuild.classPath(),
         System.getProperty("java.class.path")), ThisBuild.sharedClasses(), options, more);
   }
 
@@ -116,16 +116,25 @@ class TortureTest {
     assertThat(result.err()).contains("upgrade of n4");
   }
 
-  /** During the first fault, the clients write what the second one loses. */
+  /** Its native library writes all records to the operating system, so no kill loses one. */
   @Tag("slow")
   @Test
-  void aStorageThatAcknowledgesBeforeItForcesIsFound() throws Exception {
-    Result result =
-        torture(IMPATIENT + "--faults slow-network,kill-all -D synod.storage=forgetful");
-
-    assertThat(result.err()).containsSubsequence("is delayed", "kill -9 all nodes");
+  void aJournalThatNeverFsyncsIsFound() throws Exception {
+    assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
+    BrokenBuild careless = new BrokenBuild(
+        "storage-plugins/rocksdb/src/main/java/io/synod/storage/rocksdb/RocksJournal.java",
+        "database.sync();", "");
+    Result result = torture(careless, IMPATIENT + "--allow-slow " + POWER_FAILURE);
+    assertThat(result.err()).contains("power failure of all nodes");
     assertThat(result.exit()).as(result.err()).isEqualTo(1);
     assertThat(result.line().path("findings")).isNotEmpty();
+  }
+
+  @Tag("slow")
+  @Test
+  void aJournalThatFsyncsHasNoFinding() throws Exception {
+    assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
+    assertNoFinding(torture(PATIENT + POWER_FAILURE));
   }
 
   @Tag("slow")
@@ -185,13 +194,5 @@ class TortureTest {
   private static BrokenBuild apply(String wrong) {
     return new BrokenBuild(
         "modules/replication/src/main/java/io/synod/replication/apply/Applier.java", APPLY, wrong);
-  }
-
-  /** A directory for the class path that names the broken plugin. */
-  private Path brokenPlugins() throws IOException {
-    Path services = Files.createDirectories(directory.resolve("plugins/META-INF/services"));
-    Files.writeString(
-        services.resolve(Plugin.class.getName()), ForgetfulStoragePlugin.class.getName());
-    return directory.resolve("plugins");
   }
 }

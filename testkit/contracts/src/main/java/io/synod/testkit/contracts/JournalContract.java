@@ -21,7 +21,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The properties of every journal. Tests with restarts run for durable plugins only. */
+/**
+ * The properties of every journal. Tests with restarts run for durable plugins only. They cannot
+ * see a missing fsync, because the operating system keeps what was written. To find that, run
+ * {@code synod torture --faults power-failure-all -D synod.storage=NAME} as root on Linux.
+ */
 public abstract class JournalContract extends StorageFixture {
   @Test
   void aNewJournalIsEmpty() throws Exception {

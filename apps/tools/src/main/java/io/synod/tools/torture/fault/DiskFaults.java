@@ -34,6 +34,7 @@ final class DiskFaults {
 
   private static void powerFailure(Scene scene, List<Integer> victims)
       throws IOException, InterruptedException {
+    scene.hold(); // so that the clients have fresh writes to lose
     scene.say("power failure of "
         + (victims.size() == 1 ? TortureCluster.id(victims.get(0)) : "all nodes"));
     victims.forEach(victim -> scene.cluster.disk(victim).failPower());
