@@ -10,7 +10,8 @@ import io.synod.api.MayGrow;
  *
  * @param storage the name of its storage
  * @param transport the name of its transport; two names with {@code +} while it accepts both
- * @param tls {@code on}, {@code off}, or {@code mixed} while it accepts both kinds of connections
+ * @param tls {@code on}, {@code off}, or {@code mixed} while it accepts both kinds of connections;
+ *     {@code external} if its operator says that its transport is secured by other means
  * @param election the name of its election
  * @param release its version and commit
  */

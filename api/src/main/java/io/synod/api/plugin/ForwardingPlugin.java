@@ -299,6 +299,11 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
     }
 
     @Override
+    public Authentication authentication() {
+      return inner.authentication();
+    }
+
+    @Override
     public Transport node(
         Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
         Plugins.Log log) {

@@ -351,6 +351,11 @@ public final class Plugins {
       return true;
     }
 
+    /** How it keeps strangers out. {@link Transport} lists what TLS demands of it. */
+    default Authentication authentication() {
+      return Authentication.NONE;
+    }
+
     /**
      * Creates the transport of a node, not yet started; {@code codecs} makes one codec for each
      * thread.

@@ -4,6 +4,7 @@
  * <p>May use the interfaces of all slots, and what they need. Never {@code node}.
  */
 @Internal(except = {
+    Authentication.class, TransportKeys.class,
     FixedLimit.class, ForwardingPlugin.class, InstalledPlugins.class, KeyScope.class,
     NodeContext.class, Plugin.class, Plugins.class, ProtocolStack.class, Quorums.class,
     RenamedKeys.class, Setting.class, Settings.class, Slot.class, VariantNames.class

@@ -2,6 +2,8 @@ package io.synod.api.transport;
 
 import io.synod.api.message.ClientMessage;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /** Receives the messages of clients at a node; called on threads of the transport. */
 public interface ClientReceiver {
@@ -14,8 +16,8 @@ public interface ClientReceiver {
   void onClientClosed(ClientLink client);
 
   /**
-   * Whether the node with this id is a member now; must not block. A transport lets the certificate
-   * of another node act as a client only while this is true.
+   * Whether the node with this id is a member now; must not block. The certificate of another
+   * node serves as that of a client only while this is true.
    */
   default boolean isMember(String node) {
     return false;
@@ -43,6 +45,15 @@ public interface ClientReceiver {
      * bytes.
      */
     long waiting();
+
+    /**
+     * The session of this connection after its handshake; empty without TLS. A node takes the role
+     * of the client from it, and closes a link without one if it requires TLS. A decorator must
+     * forward it.
+     */
+    default Optional<SSLSession> tlsSession() {
+      return Optional.empty();
+    }
 
     /** Closes this connection only. */
     void close();

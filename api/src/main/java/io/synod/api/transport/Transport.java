@@ -97,6 +97,21 @@ import java.util.Optional;
  *       {@code connect} fails with a {@code TransportException}. A second {@code close} does
  *       nothing.
  * </ul>
+ *
+ * <h2>Authentication</h2>
+ *
+ * <p>These rules apply if the plugin declares TLS as its {@code authentication()}, and gets {@link
+ * io.synod.api.plugin.TransportKeys} that are required. The node itself enforces the roles.
+ *
+ * <ul>
+ *   <li>With keys, nodes exchange messages if each has its own certificate.
+ *   <li>Nothing is delivered from a peer without a trusted certificate that names it. The receiver
+ *       logs a line.
+ *   <li>Nothing is sent to a peer without a trusted certificate that names it. The sender logs a
+ *       line.
+ *   <li>At the node, {@code tlsSession} of a link has the certificate of its client.
+ *   <li>Unless both client and node have a trusted certificate, {@code connect} fails.
+ * </ul>
  */
 public interface Transport extends AutoCloseable {
   /**

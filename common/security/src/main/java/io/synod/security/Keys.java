@@ -105,7 +105,7 @@ public final class Keys {
     }
   }
 
-  private static String origin(Settings settings) {
+  static String origin(Settings settings) {
     return TlsManagers.in(settings).isPresent() ? "tls(…)" : SecuritySettings.KEYS.key();
   }
 

@@ -35,6 +35,19 @@ class PeerTrust extends X509ExtendedTrustManager {
         extended.checkServerTrusted(chain, type, engine);
         requireNode(chain);
       }
+
+      @Override
+      public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+          throws CertificateException {
+        extended.checkClientTrusted(chain, type, socket);
+      }
+
+      @Override
+      public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+          throws CertificateException {
+        extended.checkServerTrusted(chain, type, socket);
+        requireNode(chain);
+      }
     };
   }
 

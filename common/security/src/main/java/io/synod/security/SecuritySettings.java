@@ -26,6 +26,11 @@ public final class SecuritySettings {
   public static final Setting<String> LOG_READERS = Setting.text("synod.log.readers", "",
       "users, separated by commas, whose certificates may read the log without the role admin");
 
+  /** The transports that need not use the certificates. */
+  public static final Setting<String> SECURED = Setting.text("synod.transport.secured", "",
+      "transports, separated by commas, that are secured by other means than synod.keys; everybody"
+          + " who reaches one can read and write all data, and act as a member");
+
   private static final String NONE = "none";
   private static final String MIXED = "mixed";
 
@@ -42,12 +47,21 @@ public final class SecuritySettings {
 
   /** All settings of this class. */
   public static List<Setting<?>> all() {
-    return List.of(KEYS, SECURITY, USERS, LOG_READERS);
+    return List.of(KEYS, SECURITY, USERS, LOG_READERS, SECURED);
   }
 
   /** The names in {@link #LOG_READERS}. */
   public static List<String> logReaders(Settings settings) {
-    return Stream.of(settings.get(LOG_READERS).split(",")).map(String::strip)
+    return names(settings.get(LOG_READERS));
+  }
+
+  /** Whether {@link #SECURED} names this transport. */
+  static boolean isSecuredOtherwise(String transport, Settings settings) {
+    return names(settings.get(SECURED)).contains(transport);
+  }
+
+  private static List<String> names(String text) {
+    return Stream.of(text.split(",")).map(String::strip)
         .filter(name -> !name.isEmpty()).toList();
   }
 

@@ -7,6 +7,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.ShippedPlugins;
 import io.synod.api.transport.ClientTransport;
 import io.synod.codec.KryoCodec;
+import io.synod.security.SecuredTransports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ public final class ClientTransports {
     for (Plugin plugin : installed.usable()) {
       if (plugin instanceof Plugins.TransportPlugin transport) {
         if (transport.name().equals(name)) {
-          return transport.client(cluster, KryoCodec::new, settings);
+          return SecuredTransports.client(transport, cluster, KryoCodec::new, settings);
         }
         known.add(transport.name());
       }

@@ -1,9 +1,7 @@
 package io.synod.runtime.config;
 
-import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.security.Keys;
-import io.synod.security.SecuritySettings;
 import io.synod.security.TlsManagers;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +28,5 @@ public record ApplicationTls(Optional<TlsManagers> managers) {
         config.initialConfiguration(), config.listen(), config.data(), config.variant(), settings,
         config.modules(), config.quorums(), config.passives(), config.values(), config.warnings(),
         config.file());
-  }
-
-  /** Says that the transport would ignore them, and so leave its port open. */
-  static Optional<String> ignoredBy(Plugins.TransportPlugin transport, Settings settings) {
-    return TlsManagers.in(settings)
-        .filter(given -> !transport.settings().contains(SecuritySettings.KEYS))
-        .map(given -> "the transport " + transport.name() + " does not use the application's"
-            + " managers for TLS: choose netty, or give them to that plugin instead of the node");
   }
 }

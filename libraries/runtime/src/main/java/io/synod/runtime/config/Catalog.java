@@ -11,6 +11,7 @@ import io.synod.node.leader.LeaderPreference;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.text.SettingText;
+import io.synod.security.SecuritySettings;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +86,7 @@ public final class Catalog {
     LeaderPreference.all().forEach(s -> catalog.declare(s, "the preferred leader"));
     HostSettings.all().forEach(s -> catalog.declare(s, "hosts"));
     AbdSettings.all().forEach(s -> catalog.declare(s, "atomic registers"));
+    SecuritySettings.all().forEach(s -> catalog.declare(s, "security"));
     catalog.ofNoPlugin.addAll(catalog.keys.keySet());
     more.forEach(s -> catalog.ofNoPlugin.add(s.key()));
     List<Plugin> inOrder = new ArrayList<>(plugins); // independent of the class path

@@ -142,7 +142,6 @@ public record NodeConfig(
     Plugins.TransportPlugin transport = module(Slot.TRANSPORT, Plugins.TransportPlugin.class);
     return transport.remote()
         ? SecuritySettings.validationError(RuntimeSettings.LISTEN, listen, settings)
-            .or(() -> ApplicationTls.ignoredBy(transport, settings))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
+import io.synod.security.SecuredTransports;
 import io.synod.security.SecuritySettings;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,10 +108,10 @@ public final class TwoTransportsPlugin implements Plugins.TransportPlugin {
     Plugins.LocalEndpoint other = new Plugins.LocalEndpoint(
         endpoint.cluster(), endpoint.self(), endpoint.incarnation(),
         given(settings).orElse(new PeerAddress(endpoint.listen().host(), 0)));
-    Transport made = first.node(endpoint, codecs, settings, log);
+    Transport made = SecuredTransports.node(first, endpoint, codecs, settings, log);
     try {
       // Peers that it cannot reach are normal, and need no warning.
-      return new TwoTransports(made, second.node(other, codecs, settings,
+      return new TwoTransports(made, SecuredTransports.node(second, other, codecs, settings,
           line -> log.info("second transport " + second.name() + ": " + line)));
     } catch (RuntimeException e) {
       made.close();
@@ -121,6 +122,6 @@ public final class TwoTransportsPlugin implements Plugins.TransportPlugin {
   @Override
   public ClientTransport client(
       String cluster, Supplier<MessageCodec> codecs, Settings settings) {
-    return first.client(cluster, codecs, settings);
+    return SecuredTransports.client(first, cluster, codecs, settings);
   }
 }

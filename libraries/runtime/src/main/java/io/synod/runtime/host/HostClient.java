@@ -21,6 +21,7 @@ import io.synod.client.loop.RunningClient;
 import io.synod.codec.KryoCodec;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.security.SecuredTransports;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +68,9 @@ final class HostClient implements AutoCloseable {
     if (running == null) {
       Settings settings = config.settings()
           .with(CoreSettings.COMMAND_BYTES, config.get(ReplicationSettings.MAX_COMMAND));
-      ClientTransport transport = config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class)
-          .client(config.cluster(), KryoCodec::new, settings);
+      ClientTransport transport = SecuredTransports.client(
+          config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class),
+          config.cluster(), KryoCodec::new, settings);
       RunningClient started = new RunningClient(config.cluster(), hosts, settings, transport,
           new SecureRandom(), executor, transport::close);
       if (closed) {

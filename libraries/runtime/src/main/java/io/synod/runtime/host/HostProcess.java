@@ -47,6 +47,7 @@ import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
+import io.synod.security.SecuredTransports;
 import io.synod.serving.host.GroupFinder;
 import io.synod.serving.host.HostClients;
 import io.synod.serving.host.KnownGroups;
@@ -104,7 +105,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     try {
       NodeLog log = new NodeLog(LOG, config.node());
       Incarnation incarnation = store.identity().incarnation();
-      this.transport = config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class).node(
+      this.transport = SecuredTransports.node(
+          config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class),
           new Plugins.LocalEndpoint(config.cluster(), config.node(), incarnation, config.listen()),
           label::codec, HeapShare.limited(config), log);
       int capacity = (int) Math.min(

@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.model.Release;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.settings.NodeSettings;
@@ -8,8 +9,8 @@ import io.synod.reconfig.rules.NodeTraits;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
-import io.synod.security.TlsMode;
-import java.util.Locale;
+import io.synod.runtime.config.TwoTransportsPlugin;
+import io.synod.security.SecuredTransports;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,7 +24,9 @@ final class OwnSettings {
     Map<String, String> texts = new TreeMap<>();
     config.values().forEach(value -> texts.put(value.setting().key(), value.text()));
     SortedMap<String, String> values = NodeSettings.valuesOf(config.modules(), texts);
-    values.put(NodeSettings.TLS, TlsMode.of(config.settings()).name().toLowerCase(Locale.ROOT));
+    values.put(NodeSettings.TLS, SecuredTransports.status(
+        TwoTransportsPlugin.parts(config.modules().get(Slot.TRANSPORT))
+            .map(Plugins.TransportPlugin.class::cast).toList(), config.settings()));
     String second = config.get(RuntimeSettings.SECOND_TRANSPORT);
     if (!second.isEmpty()) {
       values.merge(Slot.TRANSPORT.key(), "+" + second, String::concat);

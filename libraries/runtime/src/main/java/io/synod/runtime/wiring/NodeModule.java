@@ -13,6 +13,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Stores;
 import io.synod.runtime.wiring.SlotModule.InUse;
+import io.synod.security.SecuredTransports;
 import java.util.Optional;
 
 /**
@@ -53,8 +54,8 @@ final class NodeModule extends AbstractModule {
   Transport transport(@InUse Plugins.TransportPlugin plugin, Storage storage, ClusterLabel label) {
     Plugins.LocalEndpoint endpoint = new Plugins.LocalEndpoint(
         config.cluster(), config.node(), storage.identity().incarnation(), config.listen());
-    return plugin.node(
-        endpoint, label::codec, HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
+    return SecuredTransports.node(plugin, endpoint, label::codec,
+        HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
   }
 
   /** The opened store, which must be closed if the rest of the node cannot be created. */

@@ -9,6 +9,7 @@ import io.synod.api.message.ClientMessage.Result;
 import io.synod.api.message.ClientMessage.SessionOpened;
 import io.synod.api.message.ClientMessage.Submit;
 import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
@@ -17,8 +18,13 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
+import io.synod.security.Identity;
+import io.synod.security.Role;
 import io.synod.testkit.contracts.TransportNode.ClientEvent;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -28,12 +34,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The properties of every transport for clients and for the nodes that serve them. */
 @ExtendWith(Expects.Reporter.class)
 public abstract class ClientTransportContract extends PluginContract {
   private static final int MANY = 3_000;
   private static final int THREADS = 4;
+  private static final Identity USER = new Identity(Role.WRITE, "alice");
 
   private TransportNode node;
   private ClientTransport client;
@@ -131,6 +139,49 @@ public abstract class ClientTransportContract extends PluginContract {
     asked.link().send(new SessionOpened(5, 9));
     assertThat(listener.next()).isEqualTo(new SessionOpened(5, 9));
     assertThat(node.arrived()).as("delivered messages").isEmpty();
+  }
+
+  @Test
+  @Expects("At the node, tlsSession of a link has the certificate of its client.")
+  void showsTheCertificateOfAClient(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = keyed(keys);
+    try (TransportNode n2 = tls.start("n2");
+        ClientTransport user = tls.client("c", KryoCodec::new, tls.of(USER))) {
+      linkTo(n2, user).send(new OpenSession(5));
+      ClientEvent asked = n2.nextClientEvent();
+      assertThat(asked.message()).as("n2 has logged %s", n2.lines()).isEqualTo(new OpenSession(5));
+    }
+  }
+
+  @Test
+  @Expects("Unless both client and node have a trusted certificate, connect fails.")
+  void connectsOnlyIfBothSidesAreAuthenticated(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = keyed(keys);
+    Identity n2 = Identity.node("n2");
+    for (Map.Entry<String, Settings> wrong : tls.untrusted(USER).entrySet()) {
+      assertNoLink(tls, tls.of(n2), wrong.getValue(), "the client has " + wrong.getKey());
+    }
+    for (Map.Entry<String, Settings> wrong : tls.untrusted(n2).entrySet()) {
+      assertNoLink(tls, wrong.getValue(), tls.of(USER), "the node has " + wrong.getKey());
+    }
+  }
+
+  private KeyedTransports keyed(Path keys) throws GeneralSecurityException {
+    return new KeyedTransports(
+        tested(), settings(), keys, Authentication.TLS, Authentication.TLS_FOR_CLIENTS);
+  }
+
+  private static void assertNoLink(
+      KeyedTransports tls, Settings ofNode, Settings ofClient, String why) throws Exception {
+    try (TransportNode n2 = tls.start("n2", ofNode);
+        ClientTransport user = tls.client("c", KryoCodec::new, ofClient)) {
+      assertThatThrownBy(() -> linkTo(n2, user), "%s", why).isInstanceOf(ExecutionException.class);
+    }
+  }
+
+  private static ClientLink linkTo(TransportNode to, ClientTransport from) throws Exception {
+    return from.connect(to.address(), new Listener()).toCompletableFuture()
+        .get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test

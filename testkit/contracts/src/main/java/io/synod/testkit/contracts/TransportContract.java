@@ -9,20 +9,24 @@ import io.synod.api.message.PluginMessage;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.TransportNode.Received;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The properties of every transport between nodes; {@link ClientTransportContract} is about
@@ -102,6 +106,46 @@ public abstract class TransportContract extends PluginContract {
   void deliversMessagesInBothDirections() throws Exception {
     n1.reaches(n2, 1);
     n2.reaches(n1, 2);
+  }
+
+  @Test
+  @Expects("With keys, nodes exchange messages if each has its own certificate.")
+  void deliversMessagesBetweenAuthenticatedPeers(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = new KeyedTransports(tested(), settings(), keys, Authentication.TLS);
+    try (TransportNode n3 = tls.start("n3"); TransportNode n4 = tls.start("n4")) {
+      n3.knows(n4);
+      n4.knows(n3);
+      n3.reaches(n4, 1);
+      n4.reaches(n3, 2);
+    }
+  }
+
+  @Test
+  @Expects("Nothing is delivered from a peer without a trusted certificate that names it. The"
+      + " receiver logs a line.")
+  void deliversNothingFromAnUnauthenticatedPeer(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = new KeyedTransports(tested(), settings(), keys, Authentication.TLS);
+    for (Map.Entry<String, Settings> wrong : tls.notOf("n4").entrySet()) {
+      try (TransportNode n3 = tls.start("n3");
+          TransportNode n4 = tls.start("n4", wrong.getValue())) {
+        n4.sendsUntilRefusedBy(n3, n3);
+        assertThat(n3.arrived()).as("n4 has %s", wrong.getKey()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  @Expects("Nothing is sent to a peer without a trusted certificate that names it. The sender"
+      + " logs a line.")
+  void sendsNothingToAnUnauthenticatedPeer(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = new KeyedTransports(tested(), settings(), keys, Authentication.TLS);
+    for (Map.Entry<String, Settings> wrong : tls.notOf("n4").entrySet()) {
+      try (TransportNode n3 = tls.start("n3");
+          TransportNode n4 = tls.start("n4", wrong.getValue())) {
+        n3.sendsUntilRefusedBy(n3, n4);
+        assertThat(n4.arrived()).as("n4 has %s", wrong.getKey()).isEmpty();
+      }
+    }
   }
 
   @Test

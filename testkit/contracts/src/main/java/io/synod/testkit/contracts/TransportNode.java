@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
@@ -39,6 +40,7 @@ public final class TransportNode implements AutoCloseable {
   public static final String INFO = "for information: ";
 
   private static final int RETRY_MILLIS = 20;
+  private static final int TRIES_AFTER_REFUSAL = 5;
 
   private final NodeId id;
   private final Transport transport;
@@ -236,6 +238,24 @@ public final class TransportNode implements AutoCloseable {
       }
       send(other.id, new ReadIndex(1));
       both = speaks() && other.speaks();
+    }
+  }
+
+  /** Sends to a node that accepts all, until it receives or {@code refuser} logs something. */
+  void sendsUntilRefusedBy(TransportNode refuser, TransportNode to) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    to.listensToAll(true);
+    refuser.lines.clear();
+    knows(to);
+    // It goes on after the first line, which may be one about an accepted connection.
+    for (int left = TRIES_AFTER_REFUSAL; left > 0 && to.received.isEmpty(); ) {
+      if (System.nanoTime() - deadline > 0) {
+        throw late("a log line of " + refuser.id, lines);
+      }
+      send(to.id, new ReadIndex(1));
+      Optional.ofNullable(to.received.poll(RETRY_MILLIS, TimeUnit.MILLISECONDS))
+          .ifPresent(to.received::add);
+      left -= refuser.lines.isEmpty() ? 0 : 1;
     }
   }
 

@@ -2,8 +2,8 @@
  * Test suites that every plugin of a slot must pass, as abstract JUnit 5 classes. The tests of a
  * plugin extend them and provide the plugin.
  *
- * <p>May use JUnit and AssertJ, the simulator, the algorithms, {@code codec} and {@code files}.
- * Never a storage or a transport: a suite knows only the interface of its slot.
+ * <p>May use JUnit and AssertJ, the simulator, the algorithms, {@code codec}, {@code files} and
+ * {@code security}. Never a storage or a transport: a suite knows only the interface of its slot.
  */
 @Internal(except = {
     AcceptorContract.class, BroadcastContract.class, ClientTransportContract.class,

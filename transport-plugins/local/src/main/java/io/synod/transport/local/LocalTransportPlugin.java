@@ -1,5 +1,6 @@
 package io.synod.transport.local;
 
+import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
@@ -37,6 +38,11 @@ public final class LocalTransportPlugin implements Plugins.TransportPlugin {
   @Override
   public boolean remote() {
     return false;
+  }
+
+  @Override
+  public Authentication authentication() {
+    return Authentication.SAME_PROCESS;
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
 
 /**
  * One side of a client connection. Any thread may send. One task of the event loop encodes and
@@ -38,6 +41,7 @@ final class ClientChannel implements ClientLink, Runnable {
   private static final long MAX_ENCODED = 1024 * 1024;
 
   private final Channel channel;
+  private final Optional<SSLSession> session;
   private final MessageCodec codec;
   private final NettyLimits limits;
   private final int maxFrame;
@@ -68,6 +72,8 @@ final class ClientChannel implements ClientLink, Runnable {
       Channel channel, MessageCodec codec, NettyLimits limits, int theirMaxFrame,
       RateLimitedLog log, Consumer<ClientMessage> refused) {
     this.channel = channel;
+    this.session = Optional.ofNullable(channel.pipeline().get(SslHandler.class))
+        .map(tls -> tls.engine().getSession());
     this.codec = codec;
     this.limits = limits;
     this.maxFrame = Math.min(limits.maxFrame(), theirMaxFrame);
@@ -125,6 +131,11 @@ final class ClientChannel implements ClientLink, Runnable {
   @Override
   public long waiting() {
     return channel.isActive() ? waiting.get() : 0;
+  }
+
+  @Override
+  public Optional<SSLSession> tlsSession() {
+    return session;
   }
 
   /** Closes the connection after all earlier messages. */

@@ -8,12 +8,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
+import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.handshake.Handshake;
 import io.synod.legacy.OldHandshake;
 import io.synod.security.ClientCertificate;
-import io.synod.security.Role;
-import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
@@ -105,21 +104,11 @@ final class InboundConnection extends FrameReader {
   }
 
   private void take(ChannelHandlerContext ctx, ClientMessage message) {
-    Optional<Role> role = certificate.isEmpty() ? Optional.of(Role.WRITE)
-        : inboundConnections.roleOf(certificate.get());
-    if (role.isEmpty()) {
-      end(ctx, certificate.orElseThrow().refusal());
-    } else if (message.content() instanceof ClientMessage.ReadLog && certificate.isPresent()
-        && !inboundConnections.policy().showsLogTo(certificate.get(), role.get())) {
-      message.refusal("this user may not read the log: add the name to "
-          + SecuritySettings.LOG_READERS.key() + " of the nodes")
-          .map(message::withContent).ifPresent(client::send);
-    } else if (role.get() == Role.READ) {
-      ReaderRequests.take(message.content(), answer -> client.send(message.withContent(answer)),
-          allowed -> inboundConnections.clients()
-              .onClientMessage(client, message.withContent(allowed)));
-    } else {
-      inboundConnections.clients().onClientMessage(client, message);
+    ClientReceiver node = inboundConnections.clients();
+    if (certificate.isEmpty()) {
+      node.onClientMessage(client, message);
+    } else if (!inboundConnections.roles().pass(certificate.get(), client, message, node)) {
+      end(ctx, certificate.get().refusal());
     }
   }
 

@@ -9,12 +9,11 @@ import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
 import io.synod.codec.handshake.Admission;
 import io.synod.codec.handshake.Handshake;
-import io.synod.security.Accounts;
 import io.synod.security.ClientCertificate;
+import io.synod.security.ClientRoles;
 import io.synod.security.Identity;
-import io.synod.security.Role;
+import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,14 +37,7 @@ final class InboundConnections {
    *
    * @param peerTransport the transport on which peers must call, if this one is for clients only
    */
-  record Policy(TlsMode tls, Optional<String> peerTransport, Optional<Accounts> accounts,
-      List<String> logReaders) {
-    /** The log shows all data, also what no query returns. */
-    boolean showsLogTo(ClientCertificate certificate, Role role) {
-      return role.includes(Role.ADMIN)
-          || certificate.names().stream().anyMatch(user -> logReaders.contains(user.name()));
-    }
-  }
+  record Policy(TlsMode tls, Optional<String> peerTransport, Optional<OfferedKeys> keys) {}
 
   /** An accepted connection of a peer; later handshakes have higher numbers. */
   record PeerCall(Handshake.Hello hello, Channel channel, long number) {}
@@ -181,15 +173,14 @@ final class InboundConnections {
     return admission.answer(version, limits.maxFrame(), refusal);
   }
 
-  /** The role of a client with this certificate at this moment. */
-  Optional<Role> roleOf(ClientCertificate caller) {
-    return caller.role(
-        policy.accounts(), id -> id.equals(endpoint.self().name()) || clients.isMember(id));
+  /** Only for a node with certificates. */
+  ClientRoles roles() {
+    return policy.keys().orElseThrow().roles();
   }
 
   private String refusal(Handshake.Hello hello, ClientCertificate caller) {
     if (hello.client()) {
-      return roleOf(caller).isEmpty() ? caller.refusal() : "";
+      return roles().roleOf(caller, clients).isEmpty() ? caller.refusal() : "";
     }
     Identity claimed = Identity.node(hello.id());
     return caller.names().contains(claimed) ? ""

@@ -8,10 +8,11 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.handshake.Handshake;
-import io.synod.security.Keys;
+import io.synod.security.OfferedKeys;
 import io.synod.security.SafeLog;
 import java.net.ConnectException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,8 +45,8 @@ final class NettyClientTransport implements ClientTransport {
     this.cluster = cluster;
     this.loops = new EventLoops(THREAD, 1, codecs);
     this.resolver = resolver;
-    this.connector =
-        new NettyConnector(loops, resolver, NettyLimits.of(settings), Keys.of(settings));
+    this.connector = new NettyConnector(loops, resolver, NettyLimits.of(settings),
+        OfferedKeys.forNetty(settings, Optional.empty()).map(OfferedKeys::keys));
   }
 
   @Override

@@ -20,9 +20,8 @@ import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.Transport.PeerReceiver;
 import io.synod.api.transport.TransportException;
-import io.synod.security.Accounts;
 import io.synod.security.Keys;
-import io.synod.security.SecuritySettings;
+import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
@@ -74,11 +73,10 @@ final class NettyTransport implements Transport {
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log, Optional<String> peerTransport) {
     this.policy = new InboundConnections.Policy(TlsMode.of(settings), peerTransport,
-        SecuritySettings.hasKeys(settings) ? Accounts.of(settings) : Optional.empty(),
-        SecuritySettings.logReaders(settings));
+        OfferedKeys.forNetty(settings, Optional.of(endpoint.self())));
     this.endpoint = endpoint;
     this.limits = NettyLimits.of(settings);
-    this.keys = Keys.ofNode(settings, endpoint.self().name(), Keys.Reports.NONE);
+    this.keys = policy.keys().map(OfferedKeys::keys);
     this.log = new RateLimitedLog(log);
     this.threads = settings.get(NettySettings.THREADS);
     String name = "synod-net-" + endpoint.self();
@@ -313,8 +311,7 @@ final class NettyTransport implements Transport {
   @Override
   public void close() {
     closed = true;
-    keys.ifPresent(Keys::stopFollowing);
-    policy.accounts().ifPresent(Accounts::close);
+    policy.keys().ifPresent(OfferedKeys::close);
     resolver.close();
     loops.close();
   }

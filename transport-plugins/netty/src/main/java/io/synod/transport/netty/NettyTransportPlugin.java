@@ -1,5 +1,6 @@
 package io.synod.transport.netty;
 
+import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
@@ -46,6 +47,11 @@ public final class NettyTransportPlugin implements Plugins.TransportPlugin {
       found.add(high.key() + " = " + most + "ms must be at least " + least + "ms, which is "
           + (times == 1 ? "" : times + " times ") + low.key());
     }
+  }
+
+  @Override
+  public Authentication authentication() {
+    return Authentication.TLS;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.transport.shm;
 
+import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
@@ -62,8 +63,8 @@ public final class ShmTransportPlugin implements Plugins.TransportPlugin {
   }
 
   @Override
-  public boolean remote() {
-    return false;
+  public Authentication authentication() {
+    return Authentication.TLS_FOR_CLIENTS;
   }
 
   @Override

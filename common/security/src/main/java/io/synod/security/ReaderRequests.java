@@ -1,7 +1,6 @@
-package io.synod.transport.netty;
+package io.synod.security;
 
 import io.synod.api.message.ClientMessage;
-import io.synod.security.Role;
 import java.util.function.Consumer;
 
 /** Keeps a user with the role {@code read} from causing a log entry. */
