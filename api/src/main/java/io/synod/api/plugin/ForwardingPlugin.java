@@ -109,6 +109,11 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
     }
 
     @Override
+    public String acceptorKind() {
+      return inner.acceptorKind();
+    }
+
+    @Override
     public LocalAcceptor acceptor(NodeContext context, ConfigurationSource configurations) {
       return inner.acceptor(context, configurations);
     }

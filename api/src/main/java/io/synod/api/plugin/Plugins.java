@@ -94,6 +94,17 @@ public final class Plugins {
     /** Whether votes survive a restart. */
     boolean stable();
 
+    /**
+     * Names the records and messages of the acceptor, with their meaning. Registers of one kind
+     * use each other's stores and run in one cluster, so each must recover in phase 1 whatever the
+     * others may have chosen. Return {@link io.synod.api.register.ShippedAcceptor#kind} if only the
+     * proposer's side is yours. Keep the default if you add to the meaning of a promise or a vote.
+     * Stores record the kind: a later version may replace the default, but no other value.
+     */
+    default String acceptorKind() {
+      return name();
+    }
+
     /** The acceptor of this node. */
     LocalAcceptor acceptor(NodeContext context, ConfigurationSource configurations);
 

@@ -26,6 +26,16 @@ public interface ShippedAcceptor {
   List<Setting<?>> settings();
 
   /**
+   * The kind of this acceptor: {@code stable} or {@code volatile}. Return it from the plugin's
+   * {@code acceptorKind()}.
+   *
+   * @param stable as for {@link #create}
+   */
+  default String kind(boolean stable) {
+    return stable ? "stable" : "volatile";
+  }
+
+  /**
    * Creates the acceptor of one node.
    *
    * @param stable whether it persists promises and votes; pass the plugin's {@code stable()}
