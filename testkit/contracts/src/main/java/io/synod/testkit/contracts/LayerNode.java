@@ -13,6 +13,7 @@ import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
@@ -35,6 +36,7 @@ class LayerNode implements Effects, Timers, Clock {
   private ConfigurationSource configurations;
   private LocalAcceptor acceptor;
   private RoundBasedRegister register;
+  private Plugins.Register registerPlugin;
   private PluginHost plugins;
   private Incarnation store;
   private int run;
@@ -43,6 +45,7 @@ class LayerNode implements Effects, Timers, Clock {
   LayerNode(NodeId id, LayerTestCluster<?> world) {
     this.id = id;
     this.world = world;
+    this.registerPlugin = world.variant().register();
     this.store = LayerTestCluster.incarnation(id);
   }
 
@@ -55,8 +58,8 @@ class LayerNode implements Effects, Timers, Clock {
         id, store, world.initialConfiguration(), this, this, this,
         new Random(LayerTestCluster.incarnation(id).number()), EventLog.NONE, variant.settings());
     configurations = variant.reconfig().create(context);
-    acceptor = variant.register().acceptor(context, configurations);
-    register = variant.register().register(context, variant::quorums);
+    acceptor = registerPlugin.acceptor(context, configurations);
+    register = registerPlugin.register(context, variant::quorums);
     compose(context);
     List.copyOf(journal).forEach(this::recover);
     journal.forEach(plugins::recover);
@@ -75,6 +78,12 @@ class LayerNode implements Effects, Timers, Clock {
   final void restart() {
     crash();
     start();
+  }
+
+  /** Starts again with its store and another register. */
+  final void restartWith(Plugins.Register other) {
+    registerPlugin = other;
+    restart();
   }
 
   /** Starts again with an empty store, which no configuration names. */

@@ -90,7 +90,7 @@ public abstract class RegisterContract extends PluginContract {
     return n1.ballot(1);
   }
 
-  private static Phase1Outcome.Committed committed(Phase1Outcome outcome) {
+  static Phase1Outcome.Committed committed(Phase1Outcome outcome) {
     assertThat(outcome).isInstanceOf(Phase1Outcome.Committed.class);
     return (Phase1Outcome.Committed) outcome;
   }
@@ -256,6 +256,16 @@ public abstract class RegisterContract extends PluginContract {
   private void histories(ToIntFunction<RegisterRun> property) {
     SeedReporter.checkSeeds(SEEDS, SEEDS,
         seed -> property.applyAsInt(new RegisterRun(world(quorum()), tested().stable(), seed)));
+  }
+
+  @Test
+  void itAndTheShippedRegisterTakeOverFromEachOther() {
+    new RegisterSwap(tested(), () -> world(quorum())).takeTurns();
+  }
+
+  @Test
+  void itAndTheShippedRegisterMayCompete() {
+    new RegisterSwap(tested(), () -> world(quorum())).compete();
   }
 
   @Test

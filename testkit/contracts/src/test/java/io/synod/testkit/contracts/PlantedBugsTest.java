@@ -222,6 +222,10 @@ class PlantedBugsTest {
             hears(BallotStarted.class, "durablePrefix", InstanceId.of(9))),
         register("decision too early", RegisterContract::aWriteReportsOnlyRealDecisions,
             sends(Accept.class, "decided", InstanceId.of(2))),
+        register("reads only its own votes",
+            RegisterContract::itAndTheShippedRegisterTakeOverFromEachOther,
+            argument(RoundBasedRegister.class, "onReply", Promise.class, m -> with(m, "votes",
+                m.votes().stream().filter(vote -> !vote.ballot().proposer().equals(N2)).toList()))),
         register("one fixed quorum", RegisterContract::anyQuorumIsEnoughToReadWriteAndConfirm,
             around(Effects.class, SENDS, (args, proceed) ->
                 args[0].equals(N3) && args[1] instanceof Accept ? null : proceed.call())),
