@@ -43,7 +43,7 @@ final class LayerRules {
         .that()
         .resideInAPackage(root + ".api..")
         .should()
-        .dependOnClassesThat(not(resideInAnyPackage("java..", root + ".api..")))
+        .dependOnClassesThat(not(resideInAnyPackage("java..", "javax.net.ssl..", root + ".api..")))
         .because("code that uses the api must not inherit our choice of libraries")
         .allowEmptyShould(true);
   }
