@@ -126,11 +126,10 @@ class TortureTest {
         "database.sync();", "");
     Result result = torture(careless, IMPATIENT + "--allow-slow " + POWER_FAILURE);
     assertThat(result.err()).contains("power failure of all nodes");
-    assertThat(result.exit()).as(result.err()).isEqualTo(1);
-    assertThat(result.line().path("findings")).isNotEmpty();
+    assertFound(result, "acknowledged changes are missing");
   }
 
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void aJournalThatFsyncsHasNoFinding() throws Exception {
     assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
