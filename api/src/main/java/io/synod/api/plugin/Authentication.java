@@ -6,8 +6,8 @@ import io.synod.api.MayGrow;
 @MayGrow
 public enum Authentication {
   /**
-   * It does not. A node with certificates then starts only if {@code synod.transport.secured} names
-   * the transport, or if the transport only decorates {@code netty} or {@code shm}.
+   * It does not. A node with certificates then refuses its clients and warns, unless {@code
+   * synod.transport.secured} names it, or it only decorates {@code netty} or {@code shm}.
    */
   NONE,
   /** All its connections use TLS with the {@link TransportKeys}. */

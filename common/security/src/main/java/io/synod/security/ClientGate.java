@@ -15,21 +15,26 @@ final class ClientGate implements ClientReceiver {
   private final ClientReceiver node;
   private final ClientRoles roles;
   private final boolean needsCertificate;
+  private final Optional<String> refusalOfAll;
   private final Plugins.Log log;
   private final Map<ClientLink, Optional<ClientCertificate>> callers = new ConcurrentHashMap<>();
   /** Each is logged once, because a refused client keeps calling. */
   private final Set<String> reasons = ConcurrentHashMap.newKeySet();
 
-  ClientGate(ClientReceiver node, ClientRoles roles, boolean needsCertificate, Plugins.Log log) {
+  ClientGate(ClientReceiver node, OfferedKeys offer, boolean needsCertificate, Plugins.Log log) {
     this.node = node;
-    this.roles = roles;
+    this.roles = offer.roles();
+    this.refusalOfAll = offer.ignored().filter(why -> needsCertificate);
     this.needsCertificate = needsCertificate;
     this.log = log;
   }
 
   @Override
   public void onClientMessage(ClientLink client, ClientMessage message) {
-    if (roles.isPassing()) {
+    if (refusalOfAll.isPresent()) {
+      refuse(client, refusalOfAll.get());
+      return;
+    } else if (roles.isPassing()) {
       node.onClientMessage(client, message);
       return;
     }

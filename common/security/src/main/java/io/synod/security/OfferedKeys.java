@@ -26,6 +26,7 @@ public final class OfferedKeys implements KeysOffer, TransportKeys, AutoCloseabl
   private final Optional<ClientRoles> roles;
   private final boolean required;
   private volatile Taker taker = Taker.NOBODY;
+  private volatile Optional<String> ignored = Optional.empty();
 
   private OfferedKeys(Keys keys, Optional<NodeId> node, Settings settings) {
     this.keys = keys;
@@ -56,6 +57,15 @@ public final class OfferedKeys implements KeysOffer, TransportKeys, AutoCloseabl
 
   Taker taker() {
     return taker;
+  }
+
+  /** Why the transport, or a part of it, counts as one without these keys. */
+  Optional<String> ignored() {
+    return ignored;
+  }
+
+  void ignored(String why) {
+    ignored = Optional.of(why);
   }
 
   public Keys keys() {

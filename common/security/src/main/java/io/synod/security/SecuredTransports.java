@@ -2,6 +2,7 @@ package io.synod.security;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Authentication;
+import io.synod.api.plugin.KeysOffer;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
@@ -16,14 +17,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Creates the transports of nodes, hosts and clients. Gives them the keys, and refuses those that
- * would ignore them. It would not suffice to refuse only their clients: a stranger could still
- * call itself a member.
+ * Creates the transports of nodes, hosts and clients. Gives them the keys. A node whose transport
+ * ignores them takes no clients through it, and warns: a stranger could still pose as a member.
  */
 public final class SecuredTransports {
   private SecuredTransports() {}
 
-  /** The transport of a node. Its {@code start} fails if it would leave the node open. */
+  /** The transport of a node. */
   public static Transport node(
       Plugins.TransportPlugin plugin, Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs,
       Settings settings, Plugins.Log log) {
@@ -39,32 +39,50 @@ public final class SecuredTransports {
       offer.close();
       throw e;
     }
-    if (offer.taker() == OfferedKeys.Taker.PARTS) {
-      offer.close();
-      return made;
+    refusal(plugin, offer, settings).map(why -> why + ". A stranger could pose as a member"
+        + (offer.required() ? ", and clients are refused" : "") + ". Choose a transport with TLS,"
+        + " or, if other means secure this one, set " + SecuritySettings.SECURED.key() + " = "
+        + plugin.name()).ifPresent(why -> {
+          log.warn(why);
+          offer.ignored(why);
+          KeysOffer.in(settings).ifPresent(ofWhole -> ((OfferedKeys) ofWhole).ignored(why));
+        });
+    return new Gated(made, offer, offer.required() && !isExempt(plugin, settings), log);
+  }
+
+  private static final class Gated extends ForwardingTransport {
+    private final OfferedKeys offer;
+    private final boolean needsCertificate;
+    private final Plugins.Log log;
+
+    Gated(Transport inner, OfferedKeys offer, boolean needsCertificate, Plugins.Log log) {
+      super(inner);
+      this.offer = offer;
+      this.needsCertificate = needsCertificate;
+      this.log = log;
     }
-    return new ForwardingTransport(made) {
-      @Override
-      public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
-        Optional<String> refusal = refusal(plugin, offer, settings);
-        if (refusal.isPresent()) {
-          throw new TransportException(refusal.get() + ", so everybody who reaches "
-              + endpoint.self() + " could act as a client or member. Choose a transport with TLS,"
-              + " or, if other means secure this one, set " + SecuritySettings.SECURED.key() + " = "
-              + plugin.name() + " (docs/security.md)", null);
-        }
-        inner.start(peers, new ClientGate(
-            clients, offer.roles(), offer.required() && !isExempt(plugin, settings), log));
+
+    @Override
+    public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
+      if (offer.taker() == OfferedKeys.Taker.PARTS) {
+        inner.start(peers, clients); // each part has its own gate
+      } else {
+        inner.start(peers, new ClientGate(clients, offer, needsCertificate, log));
         offer.keys().follow();
       }
+    }
 
-      @Override
-      public void close() {
-        try (offer) {
-          inner.close();
-        }
+    @Override
+    public void close() {
+      try (offer) {
+        inner.close();
       }
-    };
+    }
+  }
+
+  /** Why that transport of a node is open to strangers despite its certificates, if it is. */
+  public static Optional<String> warning(Transport transport) {
+    return transport instanceof Gated gated ? gated.offer.ignored() : Optional.empty();
   }
 
   /**
@@ -87,7 +105,7 @@ public final class SecuredTransports {
     return made;
   }
 
-  /** The use of TLS by a node that has started with these transports, for its status. */
+  /** The use of TLS by a node with these transports and no {@link #warning}, for its status. */
   public static String status(List<Plugins.TransportPlugin> plugins, Settings settings) {
     TlsMode mode = TlsMode.of(settings);
     if (mode != TlsMode.OFF && plugins.stream().allMatch(SecuredTransports::isInProcess)) {

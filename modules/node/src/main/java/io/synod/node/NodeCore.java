@@ -53,7 +53,6 @@ import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
 import io.synod.replication.Replica;
-import io.synod.replication.verify.ComparisonBudget;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.Schedule;
@@ -371,9 +370,8 @@ public final class NodeCore implements MessageHandler {
   }
 
   /** From now on that host vouches for peers, and tells this node to sleep and wake. */
-  public Activity runsInHost(Activity.Host host, ComparisonBudget comparisons) {
+  public Activity runsInHost(Activity.Host host) {
     health.diagnosis().runsInHost();
-    replication.checks().runsInHost(comparisons);
     PeerRecords.of(layers.context())
         .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
     return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);

@@ -32,6 +32,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
+import io.synod.replication.verify.ComparisonBudget;
 import io.synod.replication.verify.DivergenceChecks;
 import io.synod.replication.verify.StateVerifier;
 import io.synod.retransmission.FailureDetector;
@@ -84,6 +85,11 @@ public final class Replication {
         peer -> !peers.isSilent(peer) && !formats.peerLacks(peer, Feature.VERSION_NOTES));
     layers.broadcast().timeFrom(time);
     layers.broadcast().keepLogWhile(replica::waitsForSkip);
+  }
+
+  /** From now on, the states are compared in the time that all replicas of a host share. */
+  public void compareWithin(ComparisonBudget budget) {
+    checks.runsInHost(budget);
   }
 
   void deliver(InstanceId instance, Value value) {

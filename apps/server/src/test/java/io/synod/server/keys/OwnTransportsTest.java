@@ -2,6 +2,7 @@ package io.synod.server.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
@@ -182,19 +183,28 @@ class OwnTransportsTest {
 
   @ParameterizedTest
   @CsvSource({"NONE, false", "NONE, true", "TLS, false"})
-  void aNodeRefusesATransportThatIgnoresItsKeys(Authentication declared, boolean asks) {
-    assertThatThrownBy(node(plain(declared, asks))::start)
-        .hasMessageContainingAll("synod.keys demands TLS", "synod.transport.secured = own");
+  void aTransportThatIgnoresTheKeysGetsNoClients(Authentication declared, boolean asks)
+      throws Exception {
+    try (Node node = node(plain(declared, asks)).start()) {
+      assertThat(answer(session(authority.user(Role.WRITE, "alice")), COMMAND)).isEqualTo("closed");
+      assertThat(tls(node)).isEqualTo("off");
+      await().untilAsserted(() -> assertThat(node.status().toCompletableFuture().join().warning())
+          .get().asString().contains("synod.keys demands TLS", "synod.transport.secured = own"));
+    }
   }
 
   @Test
-  void aHostRefusesItUntilTheKeyNamesIt() throws Exception {
+  void aHostRefusesItsClientsUntilTheKeyNamesIt() throws Exception {
     HostBuilder builder =
         Synod.host().machines(group -> new ListMachine()).plugin(plain(Authentication.NONE, false));
     keys().forEach(builder::set);
-    assertThatThrownBy(builder::start).hasMessageContaining("demands TLS");
-    try (Host host = builder.set("synod.transport.secured", "own").start()) {
+    try (Host host = builder.start()) {
       host.create(GroupSpec.named("g").copies(1)).toCompletableFuture().join();
+      assertThat(answer(Optional.empty(), COMMAND)).isEqualTo("closed");
+    }
+    try (Host host = builder.set("synod.transport.secured", "own").start()) {
+      assertThat(answer(Optional.empty(), new ClientMessage.Ping(0))).as("%s", host)
+          .isNotEqualTo("closed");
     }
   }
 
@@ -205,8 +215,10 @@ class OwnTransportsTest {
     List<Plugin> all = new ArrayList<>(InstalledPlugins.find(getClass().getClassLoader()).usable());
     all.add(plain(Authentication.NONE, false));
     NodeConfig swap = NodeConfig.resolve(Catalog.of(all, List.of()), ConfigurationInputs.of(keys));
-    assertThatThrownBy(Synod.node().stateMachine(new ListMachine()).configuration(swap)::start)
-        .hasMessageContaining("transport own declares no authentication");
+    try (Node node = Synod.node().stateMachine(new ListMachine()).configuration(swap).start()) {
+      assertThat(answer(Optional.empty(), COMMAND)).isEqualTo("closed");
+      assertThat(tls(node)).isEqualTo("off");
+    }
   }
 
   @Test

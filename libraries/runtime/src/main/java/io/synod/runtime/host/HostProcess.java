@@ -121,6 +121,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
           this));
       this.parts = new ReplicaParts(config, inputs, store, client.access());
+      parts.certificate().offeredTo(transport);
       this.clients = newClients();
       this.groups = new AllGroups(this);
     } catch (RuntimeException | Error e) {

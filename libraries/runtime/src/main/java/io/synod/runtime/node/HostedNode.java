@@ -204,9 +204,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     } finally {
       replayed.run();
     }
+    node.core().replication().compareWithin(parts.budget().comparisons());
     replica.started(node.core(), config.modules().get(Slot.ELECTION),
-        config.modules().get(Slot.BROADCAST), plan.group(), composition.running(),
-        parts.budget().comparisons());
+        config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     share.follow(node.core());
     turn = node.turn(replica);
     NodeHandle handle = node.handle(shutdown,

@@ -140,8 +140,10 @@ final class LogNode implements NodeKind<Node> {
     // A host watches its disk for all replicas. Else one stall would move thousands of leaders.
     ProcessSpace space =
         new ProcessSpace(capacity, () -> !threads.shared() && output().isDiskSlow());
+    certificate.offeredTo(assembled.transport());
     core = new NodeCore(layers, new Surroundings(network, space,
-        passives, Optional.of(OwnSettings.of(config, hidden.innermost())), config.equalAtAllNodes(),
+        passives, Optional.of(OwnSettings.of(config, hidden.innermost(), certificate)),
+        config.equalAtAllNodes(),
         limits -> FrameLimit.validationError(config, limits),
         concerns -> addWarnings(concerns, hidden), composer.hostsLevel()));
     output().connect(passives, core.peers()::sendsTo, measurements);

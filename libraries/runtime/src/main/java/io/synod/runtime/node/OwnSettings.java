@@ -10,6 +10,7 @@ import io.synod.register.readlease.LeaseSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.TwoTransportsPlugin;
+import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.security.SecuredTransports;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +21,11 @@ import java.util.TreeMap;
 final class OwnSettings {
   private OwnSettings() {}
 
-  static NodeSettings of(NodeConfig config, String machine) {
+  static NodeSettings of(NodeConfig config, String machine, CertificateWatch certificate) {
     Map<String, String> texts = new TreeMap<>();
     config.values().forEach(value -> texts.put(value.setting().key(), value.text()));
     SortedMap<String, String> values = NodeSettings.valuesOf(config.modules(), texts);
-    values.put(NodeSettings.TLS, SecuredTransports.status(
+    values.put(NodeSettings.TLS, certificate.isIgnored() ? "off" : SecuredTransports.status(
         TwoTransportsPlugin.parts(config.modules().get(Slot.TRANSPORT))
             .map(Plugins.TransportPlugin.class::cast).toList(), config.settings()));
     String second = config.get(RuntimeSettings.SECOND_TRANSPORT);

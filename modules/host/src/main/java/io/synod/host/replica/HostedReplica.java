@@ -29,7 +29,6 @@ import io.synod.node.Activity;
 import io.synod.node.Activity.Pace;
 import io.synod.node.NodeCore;
 import io.synod.node.status.StatusReport;
-import io.synod.replication.verify.ComparisonBudget;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -102,15 +101,14 @@ public final class HostedReplica implements MessageHandler {
    * @param running what the node runs in an era with that configuration
    */
   public void started(NodeCore node, Plugin electionPlugin, Plugin broadcastPlugin,
-      GroupEntry entry, Function<Configuration, ResolvedVariant> running,
-      ComparisonBudget comparisons) {
+      GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
     core = node;
     plugins.serves(electionPlugin, broadcastPlugin);
     context = node.layers().context();
     eras = node.layers().configurations();
     election = node.layers().election();
     log = node.layers().broadcast();
-    activity = node.runsInHost(new ForNode(), comparisons);
+    activity = node.runsInHost(new ForNode());
     keeper = new GroupKeeper(node, context, eras, election, log, host, entry);
     variant = new VariantKeeper(node, activity, context, eras, log, host, entry, running);
     activity.hurry();

@@ -63,6 +63,11 @@ public final class ShmTransportPlugin implements Plugins.TransportPlugin {
   }
 
   @Override
+  public boolean remote() {
+    return false;
+  }
+
+  @Override
   public Authentication authentication() {
     return Authentication.TLS_FOR_CLIENTS;
   }

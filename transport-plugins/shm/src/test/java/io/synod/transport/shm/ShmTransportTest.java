@@ -46,11 +46,6 @@ class ShmTransportTest extends FramedTransportContract {
   }
 
   @Test
-  void otherMachinesCanReachItsPortForClients() {
-    assertThat(plugin().remote()).isTrue();
-  }
-
-  @Test
   void theThreadAndTheFilesEndWithTheNode() throws Exception {
     n1().reaches(n2(), 1);
     n2().reaches(n1(), 1);

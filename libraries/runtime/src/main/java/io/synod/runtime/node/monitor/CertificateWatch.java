@@ -1,8 +1,10 @@
 package io.synod.runtime.node.monitor;
 
+import io.synod.api.transport.Transport;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.security.KeyDirectory;
 import io.synod.security.Keys;
+import io.synod.security.SecuredTransports;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class CertificateWatch {
   private final Optional<Keys> keys;
+  private volatile Optional<String> ignored = Optional.empty();
 
   /** Reads the files. */
   public CertificateWatch(NodeConfig config) {
@@ -27,11 +30,20 @@ public final class CertificateWatch {
     });
   }
 
+  /** Before the start: notes it if that transport ignores the certificate. */
+  public void offeredTo(Transport transport) {
+    SecuredTransports.warning(transport).ifPresent(why -> ignored = Optional.of(why));
+  }
+
+  public boolean isIgnored() {
+    return ignored.isPresent();
+  }
+
   public Optional<Instant> end() {
     return keys.map(Keys::directory).map(KeyDirectory::end);
   }
 
   public Optional<String> warning() {
-    return keys.map(Keys::directory).flatMap(KeyDirectory::warning);
+    return ignored.or(() -> keys.map(Keys::directory).flatMap(KeyDirectory::warning));
   }
 }

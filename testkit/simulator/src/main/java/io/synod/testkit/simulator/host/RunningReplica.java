@@ -139,8 +139,9 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       restart = Optional.of(
           new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
     }
+    node.core().replication().compareWithin(host.comparisons());
     replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
-        era -> world.shapes.running(plan.shape(), era), host.comparisons());
+        era -> world.shapes.running(plan.shape(), era));
   }
 
   private NodeInputs inputs() throws IOException {
