@@ -52,6 +52,7 @@ public enum Feature {
   ORDINARY_VALUES(5, Place.TYPED_DATA,
       "null, comparators, and collections or dates in the fields of generic records"),
   ENFORCED_LEVEL(5, Place.METADATA, "the refusal of a host whose release is below the level"),
+  REGISTER_SWAPS(5, Place.METADATA, "groups that change their register"),
   FINALIZING(5, Place.MESSAGES, "requests to finalize an upgrade, and the members' consent"),
   RESULT_COMPARISON(5, Place.LOG, "the comparison of the replicas' results"),
   MEMBER_GOALS(5, Place.LOG, "goals for the members"),

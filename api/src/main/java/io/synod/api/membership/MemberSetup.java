@@ -14,7 +14,16 @@ import io.synod.api.MayGrow;
  *     {@code external} if its operator says that its transport is secured by other means
  * @param election the name of its election
  * @param release its version and commit
+ * @param register the name of its register
+ * @param consensus the name of its consensus; for Synod's own, the mode in which it runs
  */
 @MayGrow
 public record MemberSetup(
-    String storage, String transport, String tls, String election, String release) {}
+    String storage, String transport, String tls, String election, String release,
+    String register, String consensus) {
+  /** A setup whose register and consensus are not known, and so are empty. */
+  public MemberSetup(
+      String storage, String transport, String tls, String election, String release) {
+    this(storage, transport, tls, election, release, "", "");
+  }
+}

@@ -88,7 +88,8 @@ public final class FakeMembership implements Membership {
         Optional.of(InstanceId.of(decided)), Optional.of(ERA), Optional.of(silence),
         BEFORE.member(NodeId.of(id)).isPresent(), false,
         DiskState.GOOD, false, Optional.of(new MemberSetup(
-            id.equals("n2") ? "rocksdb" : "file", "netty+shm", "mixed", "lease", "1.0 (abc)")));
+            id.equals("n2") ? "rocksdb" : "file", "netty+shm", "mixed", "lease", "1.0 (abc)",
+            "thrifty", "fast")));
   }
 
   @Override

@@ -177,7 +177,8 @@ class MembersCommandTest {
   @Test
   void listShowsWhatEachMemberRuns() throws IOException {
     assertThat(run("members list")).isZero();
-    assertThat(out.toString()).containsPattern("n2 +rocksdb +netty\\+shm +mixed +lease +1.0");
+    assertThat(out.toString())
+        .containsPattern("n2 +rocksdb +netty\\+shm +mixed +lease +thrifty +fast +1.0");
     assertThat(run("members list --json")).isZero();
     assertThat(lastLine().path("members").valueStream().map(m -> m.path("storage").textValue()))
         .containsExactly("file", "rocksdb", null);

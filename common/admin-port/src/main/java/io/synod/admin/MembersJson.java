@@ -176,6 +176,8 @@ final class MembersJson {
     fields.put("tls", setup.map(MemberSetup::tls).orElse(null));
     fields.put("election", setup.map(MemberSetup::election).orElse(null));
     fields.put("release", setup.map(MemberSetup::release).orElse(null));
+    fields.put("register", setup.map(MemberSetup::register).orElse(null));
+    fields.put("consensus", setup.map(MemberSetup::consensus).orElse(null));
     return fields;
   }
 

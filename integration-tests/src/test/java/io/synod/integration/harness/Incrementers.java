@@ -3,6 +3,7 @@ package io.synod.integration.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.synod.testkit.linearizability.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class Incrementers implements AutoCloseable {
   private final Semaphore hurry = new Semaphore(0);
   private final AtomicBoolean abandoned = new AtomicBoolean();
   private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Operation> history = new ConcurrentLinkedQueue<>();
   private volatile List<Long> fullSpeedUntil;
 
   public Incrementers(Nodes cluster, String name, int clients) {
@@ -82,7 +84,7 @@ public final class Incrementers implements AutoCloseable {
     while (!abandoned.get()) {
       try (Jedis redis = cluster.redis(node)) {
         do {
-          increment(redis, client, sequence);
+          increment(redis, client, sequence, answered);
           sequence++;
           longestNanos.accumulateAndGet(System.nanoTime() - answered, Math::max);
           if (own.get(client).get() > fullSpeedUntil.get(client)) {
@@ -115,16 +117,31 @@ public final class Incrementers implements AutoCloseable {
     return others.get(ThreadLocalRandom.current().nextInt(others.size()));
   }
 
-  private void increment(Jedis redis, int client, long sequence) {
+  private void increment(Jedis redis, int client, long sequence, long firstTried) {
     String once = name + "-" + client;
     if (sequence % 2 == 1) {
-      SynodCommands.incr(redis, once, sequence, name + ":shared");
+      long sum = SynodCommands.incr(redis, once, sequence, name + ":shared");
+      history.add(Operation.increment(client, name, sum, firstTried, System.nanoTime()));
       shared.incrementAndGet();
       return;
     }
     long answer = SynodCommands.incr(redis, once, sequence, name + ":" + client);
     assertThat(answer).isEqualTo(sequence / 2 + 1);
     own.get(client).incrementAndGet();
+  }
+
+  /** Reads the shared counter at that node, for the history. */
+  public void readAt(int node) {
+    long asked = System.nanoTime();
+    try (Jedis redis = cluster.redis(node)) {
+      long value = Long.parseLong(redis.get(name + ":shared"));
+      history.add(Operation.read(own.size(), name, value, asked, System.nanoTime()));
+    }
+  }
+
+  /** The operations on the shared counter. Complete after {@link #endAndCheck}. */
+  public List<Operation> history() {
+    return List.copyOf(history);
   }
 
   private void pause(long millis) {

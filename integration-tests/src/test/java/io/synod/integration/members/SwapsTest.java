@@ -17,6 +17,11 @@ import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.RealCluster;
+import io.synod.testkit.linearizability.LinearizabilityChecker;
+import io.synod.testkit.linearizability.ValueModel;
+import io.synod.testkit.linearizability.Verdict;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -65,7 +70,15 @@ class SwapsTest {
 
   @Test
   void everySwapKeepsEveryAnswer() throws Exception {
-    underLoad(this::swapEverything);
+    Thread thread = Thread.currentThread();
+    ClassLoader usual = thread.getContextClassLoader();
+    URL examples = Path.of("../examples/third-party/target/classes").toUri().toURL();
+    try (URLClassLoader plugins = new URLClassLoader(new URL[] {examples}, usual)) {
+      thread.setContextClassLoader(plugins);
+      underLoad(this::swapEverything);
+    } finally {
+      thread.setContextClassLoader(usual);
+    }
   }
 
   @Test
@@ -90,6 +103,8 @@ class SwapsTest {
         load.awaitMore(200);
         swaps.run();
         load.endAndCheck();
+        assertThat(new LinearizabilityChecker(ValueModel.counter()).check(load.history()))
+            .isInstanceOf(Verdict.Linearizable.class);
       } finally {
         Files.write(Path.of("target", "swap-pauses.txt"), PAUSES);
         if (java != null) {
@@ -100,18 +115,11 @@ class SwapsTest {
   }
 
   private void swapEverything() throws Exception {
-    measure("(warm-up)", () -> round(Map.of()));
-    measure("change of leader: each node in turn", () -> ids().forEach(id -> {
-      servers.at(id, "leader", "transfer", id.name()).succeeded();
-      load.awaitMore();
-    }));
-    measure("change of leader: restart of each node", () -> round(Map.of()));
     measure("TLS to plain", () -> tls(false));
-    measure("storage file to rocksdb", () -> storage("file", "rocksdb"));
+    exchangeLayersAndMachines();
+    measure("register and consensus back", () -> round(modules("stable", "fast")));
     measure("storage rocksdb to file", () -> storage("rocksdb", "file"));
-    measure("transport netty to shm", () -> transport("netty", "shm"));
     measure("transport shm to netty", () -> transport("shm", "netty"));
-    measure("election omega to lease", () -> round(Map.of("synod.election", "lease")));
     measure("election lease to omega", () -> round(Map.of("synod.election", "omega")));
     measure("variant paxos and back", () -> members("variant", "paxos", "multi-paxos"));
     measure("variant cheap-paxos and back", () -> members("variant", "cheap-paxos", "multi-paxos"));
@@ -119,6 +127,44 @@ class SwapsTest {
     measure("quorums", () -> members("quorum", "flexible:read=3,write=2", "majority"));
     measure("consensus mode", () -> members("mode", "classic", "fast"));
     measure("plain to TLS", () -> tls(true));
+  }
+
+  /** The steps of "Exchange everything". */
+  private void exchangeLayersAndMachines() throws Exception {
+    List<NodeId> first = ids();
+    measure("register and consensus", this::tryModulesAndKeepThem);
+    measure("election omega to lease", () -> round(Map.of("synod.election", "lease")));
+    measure("storage file to rocksdb", () -> storage("file", "rocksdb"));
+    measure("transport netty to shm", () -> transport("netty", "shm"));
+    measure("every machine", () -> replaceEachMember("rocksdb"));
+    assertThat(ids()).doesNotContainAnyElementsOf(first);
+    Map.of("register", "thrifty", "consensus", "figure6", "election", "lease", "transport", "shm")
+        .forEach(this::awaitAtAllMembers);
+  }
+
+  private static Map<String, String> modules(String register, String consensus) {
+    return Map.of("synod.register", register, "synod.consensus", consensus);
+  }
+
+  private void tryModulesAndKeepThem() throws Exception {
+    keys.putAll(modules("thrifty", "figure6"));
+    List<NodeId> order = leaderLast();
+    restart(order.get(0), id -> { });
+    eventuallyInParallel(() -> assertThat(warning(order.get(0)))
+        .contains("synod.register is thrifty at", "synod.consensus is figure6 at"));
+    for (NodeId id : order) {
+      load.during(() -> servers.at(id, "leader", "transfer", id.name()).succeeded());
+    }
+    assertThat(servers.at(order.get(0), "members", "mode", "classic").refused())
+        .contains("only one mode");
+    for (NodeId id : order.subList(1, order.size())) {
+      restart(id, stopped -> { });
+    }
+  }
+
+  private void awaitAtAllMembers(String field, String value) {
+    eventuallyInParallel(() -> assertThat(servers.get(leader(), "/members").path("members")
+        .findValuesAsText(field)).containsExactly(value, value, value));
   }
 
   private void swapMembers() throws Exception {
@@ -168,16 +214,18 @@ class SwapsTest {
   }
 
   private void replaceEachMember(String storage) throws Exception {
-    cluster.edit(STORAGE, storage);
+    keys.put(STORAGE, storage);
     for (Seat old : cluster.processes()) {
-      replace(old, cluster.newNode(old.role()), leader());
+      Seat next = servers.newMachine();
+      cluster.configure(next);
+      servers.start(next.id(), keys);
+      replace(old, next, leader());
       servers.stop(old.id());
       load.awaitMore();
       java.awaitMore();
-      replaceJavaClient(true); // it knows only the addresses that it was given
+      replaceJavaClient(java.tls); // it knows only the addresses that it was given
     }
-    eventuallyInParallel(() -> assertThat(servers.get(leader(), "/members")
-        .findValuesAsText("storage")).containsExactly(storage, storage, storage));
+    awaitAtAllMembers("storage", storage);
   }
 
   private void changeAnAddress() throws Exception {
@@ -193,7 +241,7 @@ class SwapsTest {
   private void replace(Seat old, Seat seat, NodeId at) {
     servers.at(at, "members", "replace", old.id().name(), seat.toString()).succeeded();
     cluster.members.set(cluster.members.indexOf(old), seat);
-    eventuallyInParallel(() -> servers.get(seat.id(), "/ready"));
+    awaitService(seat.id());
   }
 
   private void verticalPaxosAndBack() throws Exception {
@@ -208,6 +256,8 @@ class SwapsTest {
       eventuallyInParallel(() -> assertThat(
           servers.get(leader(), "/members").path("authority").asText()).isEqualTo("master"));
       measure("variant from vertical-paxos", () -> members("variant", "multi-paxos"));
+      eventuallyInParallel(() -> assertThat(ids()).allMatch(
+          id -> servers.get(id, "/members").path("authority").asText().equals("log")));
       keys.remove("synod.master.servers");
     }
   }
@@ -278,15 +328,30 @@ class SwapsTest {
   /** Restarts one node after the other, the leader last. */
   private void round(Map<String, String> changed, Consumer<NodeId> whileStopped) throws Exception {
     keys.putAll(changed);
-    NodeId leader = leader();
-    for (NodeId id : ids().stream().sorted(Comparator.comparing(leader::equals)).toList()) {
-      servers.stop(id);
-      load.awaitMore();
-      whileStopped.accept(id);
-      servers.start(id, keys);
-      eventuallyInParallel(() -> servers.get(id, "/ready"));
-      java.awaitMore();
+    for (NodeId id : leaderLast()) {
+      restart(id, whileStopped);
     }
+  }
+
+  private List<NodeId> leaderLast() {
+    NodeId leader = leader();
+    return ids().stream().sorted(Comparator.comparing(leader::equals)).toList();
+  }
+
+  private void restart(NodeId id, Consumer<NodeId> whileStopped) throws Exception {
+    servers.stop(id);
+    load.awaitMore();
+    whileStopped.accept(id);
+    servers.start(id, keys);
+    awaitService(id);
+    java.awaitMore();
+  }
+
+  private void awaitService(NodeId id) {
+    eventuallyInParallel(() -> {
+      servers.get(id, "/ready");
+      load.readAt(ids().indexOf(id));
+    });
   }
 
   private List<NodeId> ids() {
@@ -307,9 +372,11 @@ class SwapsTest {
     private final AtomicLong rounds = new AtomicLong();
     private final Semaphore hurry = new Semaphore(0);
     private final CompletableFuture<Void> running;
+    private final boolean tls;
     private volatile boolean ended;
 
     JavaLoad(boolean tls) {
+      this.tls = tls;
       SynodClientBuilder builder = SynodClient.builder("old");
       if (tls) {
         builder.keys(Path.of(servers.keysSetting("alice")));

@@ -9,6 +9,7 @@ import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.UpgradeStatus;
+import io.synod.api.plugin.Slot;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
@@ -219,8 +220,18 @@ public final class Administration {
   }
 
   private Order.Reshape order(NewShape wanted) {
+    // An earlier release would refuse the stores of such a group.
+    if (!registerOf(wanted.shape()).equals(registerOf(wanted.group().shape()))
+        && !entries.has(Feature.REGISTER_SWAPS)) {
+      throw new IllegalArgumentException(
+          Feature.REGISTER_SWAPS.refusal("changing the register of a group"));
+    }
     return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(), wanted.shape(),
         List.copyOf(hosts.get().live()), wanted.durable());
+  }
+
+  private static Optional<String> registerOf(Shape shape) {
+    return shape.resolved().map(variant -> variant.ofReplicas().get(Slot.REGISTER.key()));
   }
 
   /** Any change that needs no shape. */

@@ -253,6 +253,8 @@ public final class NodeCore implements MessageHandler {
       replication.onMessage(from, m);
     } else if (message instanceof ElectionMessage m) {
       layers.election().onMessage(from, m);
+    } else if (message instanceof StoreCheckMessage.CompareSettings m) {
+      settings.onComparison(from, m);
     } else if (message instanceof StoreCheckMessage m) {
       store.onMessage(from, m).forEach(waited -> handle(from, waited));
     } else if (message instanceof ReconfigMessage m) {

@@ -92,9 +92,6 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     boolean leaderStays = before.ids().stream().anyMatch(wanted::mayLead);
     if (before.authority().isPresent() && wanted.authority().isEmpty()) {
       return Optional.of("the change does not say who decides the next era");
-    } else if (!node.hasModes() && !wanted.mode().equals(before.mode())) {
-      return Optional.of(node.line(Slot.CONSENSUS) + " has only one mode: restart the nodes with"
-          + " another consensus first");
     } else if (!leaderStays && node.hasMaster(wanted) && !node.hasMaster(before)) {
       return Optional.of("only new members could lead, and only present ones can be asked whether"
           + " they reach the master: change the members first, with 'synod members set'");
@@ -133,6 +130,21 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
   /** The failures that a configuration with usable quorums survives. */
   public Tolerance tolerance(Configuration configuration) {
     return new Tolerance(this, configuration);
+  }
+
+  /**
+   * Whether the node's election could find no leader after a failure that this configuration
+   * tolerates. If a cluster has it anyway, the nodes use another election.
+   */
+  public boolean contradictsElection(Configuration configuration) {
+    return node.needsLease()
+        && (node.hasMaster(configuration) || failover(configuration) == Failover.AUXILIARIES);
+  }
+
+  /** Why a node that keeps its store would never vote again after a restart, if that is so. */
+  public Optional<String> storageError(Configuration configuration) {
+    return node.stable() ? Optional.empty()
+        : Contradiction.DISKLESS_WITH_DURABLE_STORAGE.in(configuration, this);
   }
 
   /** The same before and after members are suspended, so that they get their votes back. */

@@ -21,14 +21,13 @@ import java.util.stream.Stream;
  * @param needsLease as {@link Plugins.Election#needsLease}
  * @param stable whether the register keeps its votes in a crash
  * @param durable whether the storage survives the end of the process
- * @param hasModes whether the proposer follows the mode that an era names
  * @param firstAuthority who decides the next era, unless an era names that
  * @param automatic the failovers that the leader begins without a command
  * @param names the chosen plugins, only for the text of refusals
  */
 public record NodeTraits(
     Optional<NodeId> fixedLeader, boolean needsLease, boolean stable, boolean durable,
-    boolean hasModes, Authority firstAuthority, List<Failover> automatic, Map<Slot, String> names) {
+    Authority firstAuthority, List<Failover> automatic, Map<Slot, String> names) {
 
   /** A slot that is missing counts as if it had the plugin of {@code multi-paxos}. */
   public static NodeTraits of(Map<Slot, ? extends Plugin> chosen, Settings settings) {
@@ -43,8 +42,6 @@ public record NodeTraits(
         election.filter(Plugins.Election::needsLease).isPresent(), stable,
         in(chosen, Slot.STORAGE, Plugins.StoragePlugin.class)
             .map(Plugins.StoragePlugin::durable).orElse(stable),
-        in(chosen, Slot.CONSENSUS, Plugins.Consensus.class)
-            .filter(plugin -> plugin.mode().isEmpty()).isEmpty(),
         in(chosen, Slot.RECONFIG, Plugins.Reconfig.class)
             .flatMap(Plugins.Reconfig::authority).orElse(Authority.LOG),
         Stream.of(Failover.values()).filter(way -> way.timeoutNanos(settings) > 0).toList(),
@@ -58,7 +55,7 @@ public record NodeTraits(
   /** With what the running layers show, because a decorator may not pass on a declaration. */
   public NodeTraits running(ProtocolStack layers) {
     boolean byLog = layers.configurations().decidedByLog(layers.context().initialConfiguration());
-    return new NodeTraits(fixedLeader, needsLease, layers.stable(), layers.durable(), hasModes,
+    return new NodeTraits(fixedLeader, needsLease, layers.stable(), layers.durable(),
         byLog ? Authority.LOG : Authority.MASTER, automatic, names);
   }
 

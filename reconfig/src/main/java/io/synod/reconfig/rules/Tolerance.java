@@ -36,6 +36,7 @@ public final class Tolerance {
   private final Failover failover;
   private final Optional<NodeId> fixedLeader;
   private final LeaderSupport support;
+  private final boolean needsLease;
 
   Tolerance(ConfigurationRules rules, Configuration configuration) {
     this.rules = rules;
@@ -44,6 +45,7 @@ public final class Tolerance {
     this.failover = rules.failover(configuration);
     this.fixedLeader = rules.node().fixedLeader(configuration);
     this.support = LeaderSupport.of(same -> system, true).apply(configuration);
+    this.needsLease = rules.node().needsLease() && !rules.contradictsElection(configuration);
   }
 
   /** The members whose failure matters: those that vote or may lead. */
@@ -75,7 +77,7 @@ public final class Tolerance {
     return fixedLeader.filter(failed::contains).isEmpty()
         && configuration.members().stream()
             .anyMatch(member -> member.role().leads() && !failed.contains(member.id()))
-        && (!rules.node().needsLease() || support.leases(without(support.granters(), failed)));
+        && (!needsLease || support.leases(without(support.granters(), failed)));
   }
 
   private static Set<NodeId> without(Collection<NodeId> some, Set<NodeId> failed) {

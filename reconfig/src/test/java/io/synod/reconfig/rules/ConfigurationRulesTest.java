@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -36,12 +35,11 @@ class ConfigurationRulesTest {
       "majority", new MajorityPlugin(), "all", new WriteAllPlugin(), "cheap", new CheapPlugin(),
       "flexible", new FlexiblePlugin(), "own", new CheapPlugin());
 
-  /** {@code traits} may have the words master, lease, fixed, manual and modeless. */
+  /** {@code traits} may have the words master, lease, fixed and manual. */
   private static ConfigurationRules rules(String traits) {
     return new ConfigurationRules(new Quorums(PLUGINS::get)::unchecked, new NodeTraits(
         Optional.of(N1).filter(id -> traits.contains("fixed")), traits.contains("lease"), true,
-        true, !traits.contains("modeless"),
-        traits.contains("master") ? Authority.MASTER : Authority.LOG,
+        true, traits.contains("master") ? Authority.MASTER : Authority.LOG,
         traits.contains("manual") ? List.of() : List.of(Failover.AUXILIARIES, Failover.MASTER),
         Map.of()));
   }
@@ -112,11 +110,9 @@ class ConfigurationRulesTest {
   }
 
   @Test
-  void aModeThatTheProposerWouldIgnoreIsRefused() {
-    Configuration before = of("aaa", "majority");
-
-    assertThat(rules("modeless").judge(before, before.mode(ConsensusMode.CLASSIC)).refusals())
-        .asString().contains("only one mode");
+  void anElectionThatIsReplacedDoesNotLowerTheTolerance() {
+    assertThat(rules("lease").tolerance(of("aax", "cheap")).smallestLoss()).hasSize(2);
+    assertThat(rules("lease master").tolerance(of("aa", "all")).smallestLoss()).hasSize(2);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.synod.register.proposer.RegisterSettings;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.HostSimulations;
+import io.synod.testkit.simulator.ModuleSwaps;
 import io.synod.testkit.simulator.SimulatedProgram;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
@@ -60,6 +61,7 @@ public final class Mixture {
     draw(Feature.CHAIN, stream("chain").chance(0.4));
     draw(Feature.FINALIZING, stream("finalizing").chance(0.4));
     draw(Feature.GOALS, has(Feature.MEMBER_CHANGES) && stream("goals").nextBoolean());
+    draw(Feature.SWAPS, stream("swaps").chance(0.3));
   }
 
   private SeededRandom stream(String purpose) {
@@ -92,7 +94,8 @@ public final class Mixture {
   /** {@code log} gets the lines of hosts, and a trace shows their group {@code traced}. */
   public Simulation simulation(
       Variants variants, Flaw flaw, Optional<Consumer<String>> log, Optional<String> traced) {
-    Variant variant = variant(variants);
+    Variant variant =
+        has(Feature.SWAPS) ? ModuleSwaps.in(variant(variants), seed) : variant(variants);
     boolean changes = has(Feature.MEMBER_CHANGES);
     Simulation run = has(Feature.HOSTS)
         ? HostSimulations.of(new HostOptions(
@@ -160,7 +163,7 @@ public final class Mixture {
           .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
       case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN,
-          FINALIZING, GOALS -> report.features().contains(feature.label());
+          FINALIZING, GOALS, SWAPS -> report.features().contains(feature.label());
       default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
     });
     if (run.scenario().nodes() != size()) {

@@ -122,7 +122,7 @@ public record NodeConfig(
   /**
    * The settings that must be the same at all first members, by their keys, besides members,
    * quorums and consensus mode: how votes are kept, what makes configurations, and leases that one
-   * node grants and another relies on.
+   * node grants and another relies on. Registers with one kind of acceptor count as the same.
    */
   public SortedMap<String, String> equalAtAllNodes() {
     SortedMap<String, String> equal = new TreeMap<>();

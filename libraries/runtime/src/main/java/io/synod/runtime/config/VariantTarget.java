@@ -9,6 +9,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
+import io.synod.node.settings.RegisterKind;
 import io.synod.node.variant.UnknownVariantException;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.check.ConfigurationChecks;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  */
 public record VariantTarget(
     Variant variant, String quorum, Optional<ConsensusMode> mode, Optional<Authority> authority,
-    Map<String, String> ofNodes) {
+    RegisterKind register, Map<String, String> ofNodes) {
   /** Copies the map, in the order of its keys. */
   public VariantTarget {
     ofNodes = Collections.unmodifiableMap(new TreeMap<>(ofNodes));
@@ -81,7 +82,8 @@ public record VariantTarget(
     List.of(RuntimeSettings.VARIANT.key(), Slot.QUORUM.key(), Slot.CONSENSUS.key(),
         Slot.RECONFIG.key(), Slot.REGISTER.key()).forEach(rest::remove);
     return new VariantTarget(variant, Quorums.spec(quorum, settings), mode,
-        ((Plugins.Reconfig) plugin(catalog, variant, Slot.RECONFIG)).authority(), rest);
+        ((Plugins.Reconfig) plugin(catalog, variant, Slot.RECONFIG)).authority(),
+        RegisterKind.of((Plugins.Register) plugin(catalog, variant, Slot.REGISTER)), rest);
   }
 
   /** The values that these texts give the keys of a plugin. */

@@ -20,6 +20,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
+import io.synod.node.settings.RegisterKind;
 import io.synod.node.variant.ComposedVariant;
 import io.synod.reconfig.rules.NodeTraits;
 import io.synod.reconfig.rules.QuorumTraits;
@@ -196,14 +197,18 @@ final class GroupShapes {
     boolean handsOver = before.mastered() != after.mastered() && Stream.of(old, now).allMatch(
         plugins -> ((Plugins.Reconfig) plugins.get(Slot.RECONFIG)).authority().isPresent());
     for (Slot slot : List.of(Slot.REGISTER, Slot.STORAGE, Slot.RECONFIG)) {
-      if (!old.get(slot).name().equals(now.get(slot).name())
-          && !(slot == Slot.RECONFIG && handsOver)) {
+      if (!shareStores(old.get(slot), now.get(slot)) && !(slot == Slot.RECONFIG && handsOver)) {
         throw new IllegalArgumentException(after.label() + " has " + slot.key() + " = "
             + now.get(slot).name() + ", but the stores of the group belong to "
             + old.get(slot).name() + ". Create a new group, and " + (canBeRestored(after)
                 ? "restore a backup there" : "copy the data with a client"));
       }
     }
+  }
+
+  private static boolean shareStores(Plugin old, Plugin now) {
+    return old instanceof Plugins.Register one && now instanceof Plugins.Register other
+        ? RegisterKind.of(one).fits(RegisterKind.of(other)) : old.name().equals(now.name());
   }
 
   boolean canBeRestored(Shape shape) {

@@ -7,6 +7,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.host.directory.ResolvedVariant;
+import io.synod.node.settings.NodeSettings;
 import io.synod.node.variant.ComposedVariant;
 import io.synod.node.variant.QuorumKeys;
 import io.synod.node.variant.VariantText;
@@ -92,7 +93,7 @@ final class VariantKeys {
     for (Slot slot : LAYERS) {
       String plugin = named.get(slot).name();
       boolean inEra = slot == Slot.QUORUM || slot == Slot.RECONFIG
-          || slot == Slot.CONSENSUS && era.mode().isPresent();
+          || slot == Slot.CONSENSUS && era.mode().isPresent() && NodeSettings.namesMode(plugin);
       ofReplicas.remove(slot.key());
       (inEra ? ofEra : ofReplicas).put(slot.key(), plugin);
       if (slot == Slot.QUORUM ? !has(variant, era.quorum())
@@ -117,7 +118,8 @@ final class VariantKeys {
   ResolvedVariant in(Configuration era, ResolvedVariant keys) {
     ResolvedVariant now =
         era.quorum().equals(keys.quorum()) ? keys : withQuorum(keys, era.quorum());
-    if (era.mode().isEmpty() || now.mode().isEmpty() || era.mode().equals(now.mode())) {
+    if (era.mode().isEmpty() || !now.ofEra().containsKey(Slot.CONSENSUS.key())
+        || era.mode().equals(now.mode())) {
       return now;
     }
     String mode = era.mode().get().label();

@@ -31,7 +31,8 @@ import java.util.function.Function;
  * meanwhile, and is ready when the last member has it too. Loop thread only.
  *
  * <p>A node also takes part if a member says that it knows of a difference, because that member
- * needs a quorum in the common election.
+ * needs a quorum in the common election. An election that does not fit the active era counts as a
+ * difference, too.
  */
 public final class CommonElection implements WeakLeaderElection {
   /** For this time only the current leader is a candidate, so that it usually stays. */

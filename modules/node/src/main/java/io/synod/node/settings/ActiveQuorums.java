@@ -36,7 +36,9 @@ final class ActiveQuorums {
       warning = QuorumTraits.error(rules.quorums(), active)
           .map(error -> "acknowledged commands can be lost with the " + error
               + ". " + howToGet("majority"))
-          .or(() -> rules.judge(active, active).inherited().stream().findFirst())
+          .or(() -> rules.judge(active, active).inherited().stream().findFirst()
+              .map(why -> rules.contradictsElection(active)
+                  ? why + ". Meanwhile all elect with omega" : why))
           .or(() -> hosted ? Optional.empty() : ignoredKeys(active.quorum()));
     }
     return warning;

@@ -4,8 +4,10 @@ import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.MemberSetup;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
 import io.synod.node.leader.LeaderPreference;
@@ -45,11 +47,12 @@ public record NodeSettings(
   public static final String TLS = "tls";
 
   static final String REGISTER = Slot.REGISTER.key();
+  static final String CONSENSUS = Slot.CONSENSUS.key();
   static final String RECONFIG = Slot.RECONFIG.key();
   static final String READ_LEASE = "synod.lease.duration";
 
-  /** A store is used with one value of these. */
-  public static final List<String> FIXED = List.of(REGISTER, RECONFIG);
+  /** A store records these, and refuses values that do not fit. */
+  static final List<String> FIXED = List.of(REGISTER, RECONFIG);
   /** Nodes that differ in these cannot elect a leader together. */
   static final List<String> OF_ELECTION =
       List.of(Slot.ELECTION.key(), "synod.election.leader", "synod.election.lease");
@@ -60,13 +63,13 @@ public record NodeSettings(
 
   /** The keys that all members should have alike. */
   static final List<String> COMPARED = Stream.of(FIXED, OF_ELECTION, OF_READ_LEASES,
-          OF_NO_PLUGIN, List.of(Slot.BROADCAST.key(), "synod.election.confirm",
+          OF_NO_PLUGIN, List.of(CONSENSUS, Slot.BROADCAST.key(), "synod.election.confirm",
               "synod.master.servers", "synod.master.key"))
       .flatMap(List::stream).toList();
 
   /** Creates an election. */
   public interface ElectionFactory {
-    /** See {@link io.synod.api.plugin.Plugins.Election#create}. */
+    /** See {@link Plugins.Election#create}. */
     WeakLeaderElection create(NodeContext context, Function<Configuration, LeaderSupport> support);
   }
 
@@ -95,13 +98,33 @@ public record NodeSettings(
         .filter(key -> COMPARED.contains(key) && texts.containsKey(key))
         .forEach(key -> values.put(key, texts.get(key)));
     chosen.forEach((slot, plugin) -> values.put(slot.key(), plugin.name()));
+    if (chosen.get(Slot.REGISTER) instanceof Plugins.Register register) {
+      values.putAll(RegisterKind.of(register).values());
+    }
     return values;
   }
 
-  /** What a node with these values runs. */
-  static MemberSetup setup(Map<String, String> values) {
+  RegisterKind register() {
+    return RegisterKind.in(values).orElseThrow();
+  }
+
+  /** Whether that consensus is Synod's own, whose names only choose the mode of era 0. */
+  public static boolean namesMode(String consensus) {
+    return Stream.of(ConsensusMode.values()).anyMatch(mode -> mode.label().equals(consensus));
+  }
+
+  /** The value that counts in that era, if a node has this one. */
+  static String inEffect(String key, String value, Configuration era) {
+    return key.equals(CONSENSUS) && namesMode(value)
+        ? era.mode().map(ConsensusMode::label).orElse(value) : value;
+  }
+
+  /** What a node with these values runs in that era. */
+  static MemberSetup setup(Map<String, String> values, Configuration era) {
     return new MemberSetup(values.getOrDefault(Slot.STORAGE.key(), ""),
         values.getOrDefault(Slot.TRANSPORT.key(), ""), values.getOrDefault(TLS, ""),
-        values.getOrDefault(Slot.ELECTION.key(), ""), values.getOrDefault(RELEASE, ""));
+        values.getOrDefault(Slot.ELECTION.key(), ""), values.getOrDefault(RELEASE, ""),
+        values.getOrDefault(REGISTER, ""),
+        inEffect(CONSENSUS, values.getOrDefault(CONSENSUS, ""), era));
   }
 }

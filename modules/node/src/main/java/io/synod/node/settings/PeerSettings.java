@@ -124,10 +124,12 @@ public final class PeerSettings {
       return List.of();
     }
     Map<String, String> ours = own.apply(false).values();
+    Configuration era = configurations.activeConfiguration();
     return NodeSettings.COMPARED.stream()
-        .filter(key -> ours.containsKey(key) && theirs.containsKey(key)
-            && !ours.get(key).equals(theirs.get(key)))
-        .map(key -> new Difference(key, ours.get(key), peer, theirs.get(key))).toList();
+        .filter(key -> ours.containsKey(key) && theirs.containsKey(key))
+        .map(key -> new Difference(key, NodeSettings.inEffect(key, ours.get(key), era), peer,
+            NodeSettings.inEffect(key, theirs.get(key), era)))
+        .filter(each -> !each.own().equals(each.theirs())).toList();
   }
 
   /** The members whose release tells no settings. */

@@ -9,6 +9,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
+import io.synod.api.message.StoreCheckMessage.CompareSettings;
 import io.synod.api.message.StoreCheckMessage.RunningSettings;
 import io.synod.api.message.StoreCheckMessage.SettingsMessage;
 import io.synod.api.model.Configuration;
@@ -25,8 +26,10 @@ import io.synod.node.leader.CommonElection;
 import io.synod.node.settings.PeerSettings.Difference;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
 import java.util.ArrayList;
@@ -61,6 +64,7 @@ public final class SettingsAgreement {
   private final StoredSettings stored;
   private final FormerReadLease formerLease;
   private final PeerSettings peers;
+  private final Optional<FoundersRegisters> founders;
   private final IgnoredKeys ignored;
   private final ConfigurationRules rules;
   /** Null if the node has no settings to compare. */
@@ -86,6 +90,8 @@ public final class SettingsAgreement {
     this.peers = new PeerSettings(layers.context(), layers.configurations(), formats,
         detector::hears, settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()),
         this::message);
+    this.founders =
+        settings.map(given -> new FoundersRegisters(given.register(), peers, store::onMessage));
     this.ignored = new IgnoredKeys(context);
     this.rules = new ConfigurationRules(layers.quorums(), settings.map(NodeSettings::traits)
         .orElseGet(() -> NodeTraits.of(Collections.emptyMap(), context.settings()))
@@ -130,7 +136,21 @@ public final class SettingsAgreement {
    */
   public void checkStore() {
     if (own != null) {
+      requireMaster();
       stored.start(own);
+    }
+  }
+
+  /** The cluster counts on this node to lead, and a rolling restart would leave none that can. */
+  private void requireMaster() {
+    Configuration active = configurations.activeConfiguration();
+    if (own.listsMembers() && !configurations.allowsLeading()
+        && rules.node().hasMaster(active)
+        && context.settings().get(MasterSettings.SERVERS).isEmpty()
+        && (active.mayLead(context.self()) || Suspension.of(active, context.self()))) {
+      throw new StoreRefusedException(MasterSettings.SERVERS.key() + " is missing, but as far as "
+          + context.self() + " knows, its cluster uses a configuration master. It could not take"
+          + " over from a failed leader: add that key, and start it again");
     }
   }
 
@@ -153,6 +173,9 @@ public final class SettingsAgreement {
       return;
     }
     if (own.listsMembers()) { // a replica in a host has no file that could be behind
+      rules.storageError(configurations.activeConfiguration()).ifPresent(why -> {
+        throw new StoreRefusedException("the cluster has changed its quorums, and " + why);
+      });
       ignored.quorumAndMode(configurations.activeConfiguration());
       stored.decidedReconfig().ifPresent(decided ->
           ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));
@@ -198,8 +221,15 @@ public final class SettingsAgreement {
   public void onFormat(NodeId from, int version) {
     if (own != null) {
       peers.onFormat(from, version);
+      founders.ifPresent(first -> first.onNews(from));
       compare();
     }
+  }
+
+  /** One of the first members shows the values that all of them must have. */
+  public void onComparison(NodeId from, CompareSettings theirs) {
+    founders.ifPresentOrElse(
+        first -> first.onMessage(from, theirs), () -> store.onMessage(from, theirs));
   }
 
   public void onMessage(NodeId from, SettingsMessage message) {
@@ -210,6 +240,7 @@ public final class SettingsAgreement {
       election.onCommon(from, heartbeat);
     } else if (message instanceof RunningSettings theirs) {
       peers.onMessage(from, theirs);
+      founders.ifPresent(first -> first.onNews(from));
       election.forget(from);
       if (theirs.stored() && !stored.isRecorded()) {
         acceptWordOf(from);
@@ -220,7 +251,11 @@ public final class SettingsAgreement {
 
   /** This store has not recorded its settings, and that peer's has. */
   private void acceptWordOf(NodeId peer) {
-    List<Difference> fixed = among(peers.differences(peer), NodeSettings.FIXED);
+    List<Difference> fixed =
+        new ArrayList<>(among(peers.differences(peer), List.of(NodeSettings.RECONFIG)));
+    peers.of(peer).flatMap(RegisterKind::in).filter(theirs -> !theirs.fits(own.register()))
+        .ifPresent(theirs -> fixed.add(new Difference(
+            NodeSettings.REGISTER, own.register().toString(), peer, theirs.toString())));
     if (!fixed.isEmpty()) {
       throw new StoreRefusedException("all members of a cluster need the same values, but "
           + text(fixed) + ": correct the configuration and start again");
@@ -237,7 +272,13 @@ public final class SettingsAgreement {
     } else if (differences.isEmpty() && !before.isEmpty()) {
       context.log().info(OVER);
     }
-    election.differs(electionsDiffer() && withoutCommonElection().isEmpty());
+    election.differs((electionsDiffer() || electionIsUnfit()) && withoutCommonElection().isEmpty());
+  }
+
+  /** The check of a file does not know what the cluster has become since its first era. */
+  private boolean electionIsUnfit() {
+    return rules.contradictsElection(configurations.activeConfiguration())
+        && takesPartInElections(context.self());
   }
 
   private boolean electionsDiffer() {
@@ -263,7 +304,8 @@ public final class SettingsAgreement {
   /** What that node runs. */
   public Optional<MemberSetup> setupOf(NodeId id) {
     return (own != null && id.equals(context.self())
-        ? Optional.<Map<String, String>>of(own.values()) : peers.of(id)).map(NodeSettings::setup);
+        ? Optional.<Map<String, String>>of(own.values()) : peers.of(id))
+        .map(values -> NodeSettings.setup(values, configurations.activeConfiguration()));
   }
 
   private Optional<String> warning() {

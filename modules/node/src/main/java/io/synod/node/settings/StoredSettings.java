@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Records in the journal with which register and which source of configurations the store is used,
- * and refuses a start with others. Wrong values must never be recorded, because they would refuse
- * the right ones. So a new store records them when its cluster has accepted it, and an older store
- * when nothing speaks against them. Loop thread only.
+ * Records in the journal with which kind of acceptor and which source of configurations the store
+ * is used, and refuses a start with others. Wrong values must never be recorded, because they would
+ * refuse the right ones. So a new store records them when its cluster has accepted it, and an older
+ * store when nothing speaks against them. Loop thread only.
  */
 final class StoredSettings {
   private static final String UNCHANGED = ". Its data is unchanged: ";
@@ -40,6 +40,7 @@ final class StoredSettings {
 
   void recover(DurableRecord record) {
     if (record instanceof StoredSetting setting && (NodeSettings.FIXED.contains(setting.key())
+        || setting.key().equals(RegisterKind.KEY)
         || setting.key().equals(NodeSettings.READ_LEASE)
         || setting.key().equals(NodeSettings.MACHINE))) {
       stored.put(setting.key(), setting.value());
@@ -53,7 +54,7 @@ final class StoredSettings {
    * @throws StoreRefusedException if the store was used with other settings
    */
   void start(NodeSettings own) {
-    refuseOtherRegister(own.values().get(NodeSettings.REGISTER));
+    refuseOtherRegister(own.register());
     String reconfig = own.values().get(NodeSettings.RECONFIG);
     if (decidedReconfig().equals(Optional.of(reconfig))) {
       record(own);
@@ -63,6 +64,7 @@ final class StoredSettings {
         throw otherReconfig(reconfig, "the cluster uses " + decidedReconfig().orElse(last)
             + ", as far as its store knows");
       }
+      record(own.register());
     } else if (clues.used() && decidedReconfig().isEmpty() && fitsOlderStore(own, reconfig)) {
       record(own);
     }
@@ -73,20 +75,21 @@ final class StoredSettings {
     return configurations.activeConfiguration().authority().map(Authority::label);
   }
 
-  private void refuseOtherRegister(String register) {
+  private void refuseOtherRegister(RegisterKind register) {
     if (clues.ofRegisters()) {
       throw new StoreRefusedException("the store of " + context.self() + " holds atomic registers"
           + " and no log" + UNCHANGED + "start it with synod.variant = abd");
     }
-    Optional<String> other = Optional.ofNullable(stored.get(NodeSettings.REGISTER))
-        .filter(name -> !name.equals(register))
+    Optional<RegisterKind> other = RegisterKind.in(stored).filter(first -> !first.fits(register))
         .or(() -> clues.stable().filter(written -> written != stable)
-            .map(stable -> stable ? "stable" : "volatile"));
+            .map(stable -> stable ? "stable" : "volatile")
+            .map(name -> new RegisterKind(name, name)));
     if (other.isPresent()) {
       throw new StoreRefusedException(context.self() + " has " + NodeSettings.REGISTER + " = "
           + register + ", but its store was written with " + other.get() + UNCHANGED + "start it"
-          + " with " + NodeSettings.REGISTER + " = " + other.get() + ". Only a new cluster can have"
-          + " another register; a backup takes the data there");
+          + " with " + NodeSettings.REGISTER + " = " + other.get().name() + ". After that it can"
+          + " change to a register that declares the same kind of acceptor. Any other needs a new"
+          + " cluster; a backup takes the data there");
     }
   }
 
@@ -142,7 +145,15 @@ final class StoredSettings {
 
   /** These settings are the right ones. */
   void record(NodeSettings own) {
-    NodeSettings.FIXED.forEach(key -> put(key, own.values().get(key)));
+    record(own.register());
+    put(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG));
+  }
+
+  /** The first name stays, so that the release that has recorded it still accepts the store. */
+  private void record(RegisterKind register) {
+    if (stored.getOrDefault(NodeSettings.REGISTER, register.name()).equals(register.name())) {
+      register.values().forEach(this::put);
+    }
   }
 
   Optional<String> get(String key) {

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class InitialSettingsCheck {
   private static final String NOT_GIVEN = "(not given)";
+  private static final String MODE = "synod.consensus";
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
@@ -127,6 +128,9 @@ public final class InitialSettingsCheck {
     SortedMap<String, String> ours = values();
     TreeSet<String> keys = new TreeSet<>(ours.keySet());
     keys.addAll(theirs.values().keySet());
+    if (!ours.containsKey(MODE) || !theirs.values().containsKey(MODE)) {
+      keys.remove(MODE); // a consensus without modes runs beside any other
+    }
     List<String> differences = new ArrayList<>();
     for (String key : keys) {
       String own = ours.getOrDefault(key, NOT_GIVEN);
@@ -146,7 +150,7 @@ public final class InitialSettingsCheck {
         initial.members().stream().map(InitialSettingsCheck::text)
         .collect(Collectors.joining(",")));
     values.put("synod.quorum", initial.quorum());
-    initial.mode().ifPresent(mode -> values.put("synod.consensus", mode.label()));
+    initial.mode().ifPresent(mode -> values.put(MODE, mode.label()));
     return values;
   }
 

@@ -23,6 +23,7 @@ import io.synod.api.message.StoreCheckMessage.SettingsMessage;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
@@ -31,8 +32,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.reconfig.ForwardingConfigurationSource;
 import io.synod.api.storage.DurableRecord;
@@ -41,11 +44,13 @@ import io.synod.api.storage.DurableRecord.EpochStarted;
 import io.synod.api.storage.DurableRecord.StoreConfirmed;
 import io.synod.api.storage.DurableRecord.StoredPhase1c;
 import io.synod.api.storage.DurableRecord.StoredSetting;
+import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.NodeCore;
 import io.synod.node.RealLayers;
 import io.synod.node.Surroundings;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.rules.NodeTraits;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -78,15 +83,18 @@ class SettingsAgreementTest {
   private final List<DurableRecord> journal = new ArrayList<>();
   private LayerHarness harness;
   private Configuration file = THREE;
+  private String servers = "master:1";
+  private Plugins.Election election = new OmegaPlugin();
   private Duration lease = Duration.ofMillis(500);
   private Optional<Boolean> masterHasKey = Optional.empty();
 
   /** The storage counts as not durable, so that the acceptor answers without asking its peers. */
   private NodeCore start() {
     harness = new LayerHarness();
-    NodeContext context = harness.context(file, Settings.DEFAULTS);
+    NodeContext context =
+        harness.context(file, Settings.DEFAULTS.with(MasterSettings.SERVERS, servers));
     ProtocolStack real = RealLayers.layers(harness.context(THREE, Settings.DEFAULTS),
-        values.get("synod.register").equals("stable"), new ListMachine(), new FakeSnapshots());
+        !values.get("synod.register").equals("volatile"), new ListMachine(), new FakeSnapshots());
     ConfigurationSource eras = new ForwardingConfigurationSource(real.configurations()) {
       @Override
       public boolean decidedByLog() {
@@ -98,7 +106,7 @@ class SettingsAgreementTest {
         eras, real.acceptor(), real.register(), real.consensus(), real.election(),
         real.broadcast(), real.machine(), real.snapshots()), Surroundings.none().with(
             new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey,
-            NodeTraits.of(Map.of(), context.settings()))));
+            NodeTraits.of(Map.of(Slot.ELECTION, election), context.settings()))));
     journal.forEach(core::recover);
     core.start(journal.isEmpty());
     for (NodeId peer : List.of(N2, N3)) { // a node listens only to peers that have shown a store
@@ -135,6 +143,88 @@ class SettingsAgreementTest {
     isRefused("synod.reconfig = master", "uses log");
     values.putAll(Map.of("synod.reconfig", "log", "synod.register", "other"));
     isRefused("synod.register = other", "written with stable");
+  }
+
+  private void useRegister(String name, String kind) {
+    values.remove(RegisterKind.KEY);
+    values.putAll(new RegisterKind(name, kind).values());
+  }
+
+  private List<String> storedRegisters() {
+    return journal.stream().filter(StoredSetting.class::isInstance).map(StoredSetting.class::cast)
+        .filter(each -> each.key().equals("synod.register")).map(StoredSetting::value).toList();
+  }
+
+  @Test
+  void aStoreTakesAnyRegisterOfItsKindAndKeepsTheNameThatEarlierReleasesCompare() {
+    journal.addAll(OLDER);
+    start();
+    useRegister("thrifty", "stable");
+    start();
+    useRegister("stable", "stable");
+    start();
+    assertThat(storedRegisters()).containsExactly("stable");
+  }
+
+  @Test
+  void aStoreWithOnlyTheNameOfAPluginLearnsItsKindFromThatPlugin() {
+    journal.addAll(OLDER);
+    journal.add(new StoredSetting("synod.register", "thrifty"));
+    journal.add(new StoredSetting("synod.reconfig", "log"));
+    isRefused("start it with synod.register = thrifty");
+    useRegister("thrifty", "stable");
+    start();
+    useRegister("stable", "stable");
+    start();
+    useRegister("thrifty", "other");
+    isRefused("thrifty (acceptor other)", "written with thrifty (acceptor stable)");
+    assertThat(storedRegisters()).containsExactly("thrifty");
+  }
+
+  @Test
+  void aNewStoreJoinsOnlyPeersWithItsKindOfAcceptor() {
+    RunningSettings stable = ofPeer("synod.register", "stable");
+    RunningSettings other = ofPeer("synod.register", "other");
+    useRegister("thrifty", "stable");
+    NodeCore core = start();
+    assertThatThrownBy(() -> core.onMessage(N2, other)).hasMessageContaining("other at n2");
+    core.onMessage(N2, stable);
+    assertThat(harness.takePersisted()).contains(new StoredSetting(RegisterKind.KEY, "stable"));
+  }
+
+  @Test
+  void otherModulesAreShownButAModeThatTheEraOverridesIsNot() {
+    journal.addAll(OLDER);
+    journal.add(new Activated(new Era(1), THREE.mode(ConsensusMode.FAST)));
+    values.put("synod.consensus", "classic");
+    NodeCore core = start();
+    core.onMessage(N2, ofPeer("synod.consensus", "fast"));
+    core.onMessage(N3, ofPeer("synod.consensus", "figure6"));
+    assertThat(core.report().status().warning().orElseThrow())
+        .contains("synod.consensus is fast at n1 and figure6 at n3").doesNotContain("n2");
+    assertThat(core.members().status().memberStatuses())
+        .map(member -> member.setup().orElseThrow().consensus())
+        .containsExactly("fast", "fast", "figure6");
+  }
+
+  @Test
+  void aFileWithoutTheMasterThatTheClusterUsesIsRefused() {
+    journal.addAll(OLDER);
+    journal.add(new Activated(new Era(1), THREE.authority(Authority.MASTER)));
+    servers = "";
+    isRefused("synod.master.servers is missing");
+  }
+
+  @Test
+  void anElectionThatContradictsTheEraIsReplaced() {
+    journal.addAll(OLDER);
+    journal.add(new Activated(new Era(1), THREE.authority(Authority.MASTER)));
+    election = new LeaseElectionPlugin();
+    NodeCore core = start();
+    core.onMessage(N2, new LogFormat(Feature.HIGHEST_LEVEL, false));
+    harness.advance(100);
+    assertThat(sends(CommonHeartbeat.class)).isTrue();
+    assertThat(core.report().status().warning().orElseThrow()).contains("all elect with omega");
   }
 
   @Test

@@ -17,7 +17,8 @@ public final class AlteredParts {
   }
 
   public static AlteredParts of(Variant variant, NodeInputs world, Alteration alteration) {
-    return new AlteredParts(world, alteration.apply(NodeParts.of(variant, world)));
+    return new AlteredParts(
+        world, alteration.apply(NodeParts.of(ModuleSwaps.at(world.run(), variant), world)));
   }
 
   /** Reports what happens between the layers to the oracles. */

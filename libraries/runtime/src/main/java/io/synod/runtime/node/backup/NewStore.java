@@ -1,6 +1,7 @@
 package io.synod.runtime.node.backup;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
@@ -8,12 +9,13 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
-import io.synod.node.settings.NodeSettings;
+import io.synod.node.settings.RegisterKind;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
 import io.synod.runtime.store.Journals;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** Writes the store of the first member of a cluster that begins with existing data. */
 public final class NewStore {
@@ -38,11 +40,12 @@ public final class NewStore {
     }
     KryoCodec codec = new KryoCodec();
     storage.journal().appendCheckpoint(codec.encodeRecord(checkpoint));
-    for (Slot slot : Slot.values()) {
-      if (NodeSettings.FIXED.contains(slot.key())) {
-        storage.journal().append(codec.encodeRecord(
-            new DurableRecord.StoredSetting(slot.key(), config.modules().get(slot).name())));
-      }
+    Map<String, String> settings =
+        RegisterKind.of(config.module(Slot.REGISTER, Plugins.Register.class)).values();
+    settings.put(Slot.RECONFIG.key(), config.modules().get(Slot.RECONFIG).name());
+    for (Map.Entry<String, String> each : settings.entrySet()) {
+      storage.journal().append(
+          codec.encodeRecord(new DurableRecord.StoredSetting(each.getKey(), each.getValue())));
     }
     Journals.force(storage.journal());
   }

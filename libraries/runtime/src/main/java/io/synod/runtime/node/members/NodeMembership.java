@@ -12,6 +12,8 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Slot;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
@@ -74,6 +76,11 @@ public final class NodeMembership implements Membership {
   }
 
   private Configuration completed(Change change, Configuration wanted, int logFormat) {
+    Plugins.Consensus own = services.config.module(Slot.CONSENSUS, Plugins.Consensus.class);
+    if (change instanceof Change.Mode && own.mode().isEmpty()) {
+      throw new IllegalArgumentException(Slot.CONSENSUS.key() + " = " + own.name()
+          + " has only one mode: restart the nodes with another consensus first");
+    }
     return RequestedQuorums.areNamedBy(change)
         ? RequestedQuorums.completed(wanted, services.config, logFormat) : wanted;
   }

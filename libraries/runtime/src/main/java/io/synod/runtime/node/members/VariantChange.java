@@ -9,6 +9,8 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
+import io.synod.node.settings.NodeSettings;
+import io.synod.node.settings.RegisterKind;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.runtime.config.CompositionProperties;
@@ -18,6 +20,8 @@ import io.synod.runtime.config.VariantTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes the configuration of a variant from the last one, or says why none can express it. */
 public final class VariantChange {
@@ -47,17 +51,14 @@ public final class VariantChange {
 
   private Optional<String> impossibility() {
     String instead = ". Start a new cluster, and copy the data with a client";
+    RegisterKind register = RegisterKind.of(node.module(Slot.REGISTER, Plugins.Register.class));
     if (target.variant().keepsRegisters()) {
       return Optional.of(name + " has registers instead of a log, so no era can express it"
           + instead);
-    } else if (!target.plugin(Slot.REGISTER).equals(own(Slot.REGISTER))) {
-      return Optional.of(name + " has " + Slot.REGISTER.key() + " = " + target.plugin(Slot.REGISTER)
-          + ", and this cluster has " + own(Slot.REGISTER) + ": whether votes survive a crash"
-          + " belongs to the stores and not to an era" + instead);
-    } else if (target.mode().isEmpty()
-        && !target.plugin(Slot.CONSENSUS).equals(own(Slot.CONSENSUS))) {
-      return Optional.of(name + " has " + Slot.CONSENSUS.key() + " = "
-          + target.plugin(Slot.CONSENSUS) + ", but an era can only name classic or fast");
+    } else if (!target.register().fits(register)) {
+      return Optional.of(name + " has " + Slot.REGISTER.key() + " = " + target.register()
+          + ", and this cluster has " + register + ": the kind of acceptor belongs to the stores"
+          + " and not to an era" + instead);
     }
     return Optional.empty();
   }
@@ -74,7 +75,7 @@ public final class VariantChange {
     if (after.sameMembers(before)) {
       throw new IllegalArgumentException("this would change nothing: the cluster has the quorums,"
           + " the mode and the authority of " + name
-          + ofNodes().map(rest -> "; " + rest).orElse(""));
+          + ofRestarts().map(rest -> "; " + rest).collect(Collectors.joining()));
     }
     return after;
   }
@@ -133,8 +134,22 @@ public final class VariantChange {
     if (!demoted.isEmpty()) {
       warnings.add(demoted + " become auxiliaries, which keep no data and serve no clients");
     }
-    ofNodes().ifPresent(warnings::add);
+    ofRestarts().forEach(warnings::add);
     return warnings;
+  }
+
+  private Stream<String> ofRestarts() {
+    return Stream.concat(ofModules().stream(), ofNodes().stream());
+  }
+
+  private Optional<String> ofModules() {
+    boolean byEra = NodeSettings.namesMode(own(Slot.CONSENSUS))
+        && NodeSettings.namesMode(target.plugin(Slot.CONSENSUS));
+    return (byEra ? Stream.of(Slot.REGISTER) : Stream.of(Slot.REGISTER, Slot.CONSENSUS))
+        .filter(slot -> !target.plugin(slot).equals(own(slot)))
+        .map(slot -> slot.key() + " = " + target.plugin(slot))
+        .reduce((one, other) -> one + " and " + other)
+        .map(keys -> "each node chooses its modules: set " + keys + " in a rolling restart");
   }
 
   /** The keys that would differ if this node's file named the variant. */

@@ -102,7 +102,7 @@ final class GroupVariants {
       mixed = mixed.with(key, other.settings().get(key));
     }
     return mixed.with(other.election()).with(other.broadcast()).with(other.consensus())
-        .with(HostedVariant.paced(other.election(), mixed.settings()));
+        .with(other.register()).with(HostedVariant.paced(other.election(), mixed.settings()));
   }
 
   /** Era 0 of a group. */

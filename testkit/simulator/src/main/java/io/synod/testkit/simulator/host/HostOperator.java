@@ -10,6 +10,7 @@ import io.synod.host.Request;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
+import io.synod.node.settings.RegisterKind;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.workload.Workload;
@@ -134,7 +135,7 @@ final class HostOperator {
   private Shape otherShape(Shape now, SeededRandom draws) {
     Variant old = world.shapes.variant(now);
     Variant variant = draws.shuffled(world.options.variants()).stream()
-        .filter(other -> other.register().name().equals(old.register().name())
+        .filter(other -> RegisterKind.of(other.register()).fits(RegisterKind.of(old.register()))
             && other.passive().equals(old.passive())
             && GroupVariants.shape(other).passives().equals(now.passives()))
         .findFirst().orElse(old);

@@ -31,6 +31,7 @@ import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.ChainUsed;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.FilesUsed;
+import io.synod.testkit.simulator.node.SwapsUsed;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.workload.FirstApplications;
 import io.synod.testkit.simulator.workload.LogConsumer;
@@ -110,6 +111,7 @@ final class SimulatedGroup implements ViolationReporter {
     consumer.ifPresent(all::add);
     onDisk().ifPresent(any -> all.add(new FilesUsed(this)));
     all.add(new ChainUsed(this));
+    all.add(new SwapsUsed(this, variant));
     this.observer = new Observers(all);
     world.simulator.whenClocksBreakBound(observer::clocksBreakBound);
     this.passives =

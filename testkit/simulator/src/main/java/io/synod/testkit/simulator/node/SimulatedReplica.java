@@ -28,6 +28,7 @@ import io.synod.serving.space.ProcessSpace;
 import io.synod.serving.space.QueueSpace;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.AlteredParts;
+import io.synod.testkit.simulator.ModuleSwaps;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.PassiveProxies;
@@ -87,7 +88,8 @@ public final class SimulatedReplica implements NodeProcess {
     ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
         new LayerInputs(variant.register().stable(), inputs.master(), inputs.machine(),
             inputs.snapshots()));
-    Surroundings around = process.with(settingsOf(variant, parts.context().settings()));
+    Surroundings around =
+        process.with(settingsOf(ModuleSwaps.at(inputs.run(), variant), parts.context().settings()));
     if (inputs.passives() != null) {
       around = around.with(PassiveProxies.compose(inputs.passives(), parts.context(),
           context -> new LogReconfigPlugin().create(context)));
@@ -133,6 +135,9 @@ public final class SimulatedReplica implements NodeProcess {
     chosen.put(Slot.REGISTER, variant.register());
     chosen.put(Slot.ELECTION, variant.election());
     chosen.put(Slot.RECONFIG, variant.reconfig());
+    if (ModuleSwaps.areIn(variant)) {
+      chosen.put(Slot.CONSENSUS, variant.consensus());
+    }
     Map<String, String> texts = new TreeMap<>();
     chosen.values().forEach(plugin -> plugin.settings()
         .forEach(setting -> texts.put(setting.key(), settings.get(setting).toString())));

@@ -55,6 +55,7 @@ import io.synod.testkit.simulator.node.Findings;
 import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedMaster;
 import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SwapsUsed;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.quorum.AllBut;
 import io.synod.testkit.simulator.quorum.QuorumsContaining;
@@ -263,6 +264,7 @@ public final class NodeCluster implements Subject {
     all.add(deadlines);
     options.onDisk().ifPresent(any -> all.add(new FilesUsed(findings)));
     all.add(new ChainUsed(findings));
+    all.add(new SwapsUsed(findings, variant));
     if (options.hasConsumer()) {
       all.add(new LogConsumer(simulator, nodes, findings));
     }

@@ -5,6 +5,7 @@ import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
+import io.synod.testkit.simulator.ModuleSwaps;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -120,7 +121,7 @@ final class QuorumPhase {
   private boolean mayKeepLeader(Configuration configuration) {
     return variant.election().name().equals("omega") && !VariantTraits.of(variant).hasMaster()
         && !VariantTraits.of(variant).countsCrashes() && configuration.passive().isEmpty()
-        && variant.consensus().mode().isPresent()
+        && variant.consensus().mode().isPresent() && !ModuleSwaps.areIn(variant)
         && configuration.mode().equals(Optional.of(ConsensusMode.FAST));
   }
 
