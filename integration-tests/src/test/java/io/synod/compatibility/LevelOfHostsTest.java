@@ -12,6 +12,7 @@ import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.node.NodeStatus;
+import io.synod.integration.harness.ExamplePlugins;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -92,6 +94,16 @@ class LevelOfHostsTest {
           .hasMessageContainingAll("needs level 4", NEXT_STEP));
       result(host.finalizeUpgrade());
       changes.forEach(change -> eventually(() -> result(host.change(change))));
+    }
+  }
+
+  @Test
+  @ExtendWith(ExamplePlugins.class)
+  void aGroupKeepsItsRegisterWhileHostsMayGoBack() throws Exception {
+    try (Host host = start("16f201c7", LevelSettings.MANUAL)) {
+      HostChange swap = HostChange.Configure.of("plain").variant("thrifty");
+      assertThatThrownBy(() -> result(host.change(swap)))
+          .hasMessageContainingAll("needs level 5", NEXT_STEP);
     }
   }
 

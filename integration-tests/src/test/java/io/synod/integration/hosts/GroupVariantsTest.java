@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostChange.Configure;
+import io.synod.api.membership.MemberSetup;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.integration.harness.ExamplePlugins;
 import io.synod.runtime.host.ServerHost;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups run the variant that the master stores, and change it while they serve. */
@@ -53,11 +56,15 @@ class GroupVariantsTest {
   }
 
   private String election(String group) {
+    return setup(group).election();
+  }
+
+  private MemberSetup setup(String group) {
     Node replica = hosts.replica(group);
     NodeId self = join(replica.status()).node();
     return join(replica.membership().status()).memberStatuses().stream()
         .filter(member -> member.id().equals(self)).findFirst().flatMap(own -> own.setup())
-        .orElseThrow().election();
+        .orElseThrow();
   }
 
   @Test
@@ -107,6 +114,22 @@ class GroupVariantsTest {
     assertThat(era("g3").passive()).hasSize(3);
     assertThat(join(hosts.any().overview()).groups())
         .allMatch(group -> group.tolerates().equals(OptionalInt.of(1)));
+  }
+
+  @Test
+  @ExtendWith(ExamplePlugins.class)
+  void groupsSwapTheirRegisterAndConsensusInBothDirections() throws Exception {
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos", "thrifty+figure6");
+    hosts.assertCountTo(1, groups);
+
+    change(Configure.of("g0").variant("thrifty+figure6"), Configure.of("g1").variant("paxos"));
+
+    hosts.assertCountTo(2, groups);
+    assertThat(groups.stream().map(this::setup).map(its -> its.register() + "+" + its.consensus()))
+        .containsExactly("thrifty+figure6", "stable+classic");
+    assertThatThrownBy(() -> change(Configure.of("g0").variant("crash-stop")))
+        .hasMessageContaining("synod.register = volatile");
   }
 
   @Test

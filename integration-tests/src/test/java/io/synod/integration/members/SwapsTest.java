@@ -12,6 +12,7 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.ClusterShape;
 import io.synod.integration.harness.CountingClient;
+import io.synod.integration.harness.ExamplePlugins;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
@@ -20,8 +21,6 @@ import io.synod.testkit.cluster.RealCluster;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.ValueModel;
 import io.synod.testkit.linearizability.Verdict;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -40,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
@@ -69,16 +69,9 @@ class SwapsTest {
   }
 
   @Test
+  @ExtendWith(ExamplePlugins.class)
   void everySwapKeepsEveryAnswer() throws Exception {
-    Thread thread = Thread.currentThread();
-    ClassLoader usual = thread.getContextClassLoader();
-    URL examples = Path.of("../examples/third-party/target/classes").toUri().toURL();
-    try (URLClassLoader plugins = new URLClassLoader(new URL[] {examples}, usual)) {
-      thread.setContextClassLoader(plugins);
-      underLoad(this::swapEverything);
-    } finally {
-      thread.setContextClassLoader(usual);
-    }
+    underLoad(this::swapEverything);
   }
 
   @Test
@@ -157,6 +150,8 @@ class SwapsTest {
     }
     assertThat(servers.at(order.get(0), "members", "mode", "classic").refused())
         .contains("only one mode");
+    assertThat(servers.at(order.get(0), "members", "variant", "multi-paxos").refused())
+        .contains("synod.register = stable and synod.consensus = fast in a rolling restart");
     for (NodeId id : order.subList(1, order.size())) {
       restart(id, stopped -> { });
     }

@@ -7,6 +7,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.ShippedPlugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.node.settings.RegisterKind;
@@ -61,7 +62,7 @@ public record VariantTarget(
   /** With the keys of the program that runs the node. */
   private static Catalog catalog(NodeConfig node) {
     try {
-      ClassLoader loader = VariantTarget.class.getClassLoader();
+      ClassLoader loader = ShippedPlugins.loaderFor(VariantTarget.class);
       Set<String> known = Catalog.discover(loader, List.of()).keys().keySet();
       return Catalog.discover(loader, node.values().stream()
           .<Setting<?>>map(NodeConfig.Value::setting)
