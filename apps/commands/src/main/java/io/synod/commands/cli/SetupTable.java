@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Prints what each member runs, so that an operator sees how far a swap is. */
 public final class SetupTable {
   private static final List<String> FIELDS =
-      List.of("storage", "transport", "tls", "election", "register", "consensus", "release");
+      List.of("storage", "transport", "tls", "election", "release", "register", "consensus");
 
   private SetupTable() {}
 
