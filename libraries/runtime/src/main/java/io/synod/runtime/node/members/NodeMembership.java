@@ -157,11 +157,12 @@ public final class NodeMembership implements Membership {
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
-      return caller.<List<String>>ask(
-          query -> core.members().coordinator().inspection().check(after, query::answer))
-          .thenCompose(why -> why.isEmpty()
-              ? request(expected, what, change::applyTo, progress)
-              : refused(String.join("; ", why) + "; nothing was changed"));
+      return caller.<List<String>>ask(query -> {
+        change.ofModules().ifPresent(rest -> services.completions.run(() -> progress.accept(rest)));
+        core.members().coordinator().inspection().check(after, query::answer);
+      }).thenCompose(why -> why.isEmpty()
+          ? request(expected, what, change::applyTo, progress)
+          : refused(String.join("; ", why) + "; nothing was changed"));
     } catch (IllegalArgumentException e) {
       return refused(e.getMessage());
     }

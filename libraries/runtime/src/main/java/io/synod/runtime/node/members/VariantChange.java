@@ -142,7 +142,8 @@ public final class VariantChange {
     return Stream.concat(ofModules().stream(), ofNodes().stream());
   }
 
-  private Optional<String> ofModules() {
+  /** The restart that the variant needs besides its era, for another register or consensus. */
+  Optional<String> ofModules() {
     boolean byEra = NodeSettings.namesMode(own(Slot.CONSENSUS))
         && NodeSettings.namesMode(target.plugin(Slot.CONSENSUS));
     return (byEra ? Stream.of(Slot.REGISTER) : Stream.of(Slot.REGISTER, Slot.CONSENSUS))
