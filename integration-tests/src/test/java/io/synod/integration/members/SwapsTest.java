@@ -110,10 +110,10 @@ class SwapsTest {
   private void swapEverything() throws Exception {
     measure("TLS to plain", () -> tls(false));
     exchangeLayersAndMachines();
-    measure("register and consensus back", () -> round(modules("stable", "fast")));
-    measure("storage rocksdb to file", () -> storage("rocksdb", "file"));
+    keys.putAll(modules("stable", "fast"));
+    measure("modules and election back", () -> round(Map.of("synod.election", "omega")));
     measure("transport shm to netty", () -> transport("shm", "netty"));
-    measure("election lease to omega", () -> round(Map.of("synod.election", "omega")));
+    measure("storage rocksdb to file", () -> storage("rocksdb", "file"));
     measure("variant paxos and back", () -> members("variant", "paxos", "multi-paxos"));
     measure("variant cheap-paxos and back", () -> members("variant", "cheap-paxos", "multi-paxos"));
     verticalPaxosAndBack();
@@ -125,10 +125,10 @@ class SwapsTest {
   /** The steps of "Exchange everything". */
   private void exchangeLayersAndMachines() throws Exception {
     List<NodeId> first = ids();
-    measure("register and consensus", this::tryModulesAndKeepThem);
-    measure("election omega to lease", () -> round(Map.of("synod.election", "lease")));
     measure("storage file to rocksdb", () -> storage("file", "rocksdb"));
     measure("transport netty to shm", () -> transport("netty", "shm"));
+    measure("register and consensus", this::tryModulesAndKeepThem);
+    measure("election omega to lease", () -> round(Map.of("synod.election", "lease")));
     measure("every machine", () -> replaceEachMember("rocksdb"));
     assertThat(ids()).doesNotContainAnyElementsOf(first);
     Map.of("register", "thrifty", "consensus", "figure6", "election", "lease", "transport", "shm")
