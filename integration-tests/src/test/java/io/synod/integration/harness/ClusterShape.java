@@ -43,6 +43,10 @@ public record ClusterShape(
     return all;
   }
 
+  public static ClusterShape named(String name) {
+    return all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+
   private static ClusterShape of(Variant variant) {
     ClusterLayout layout = new ClusterLayout(variant, variant.passive().isPresent() ? 2 : 3);
     return new ClusterShape(variant.name(), Map.of("synod.variant", variant.name()),

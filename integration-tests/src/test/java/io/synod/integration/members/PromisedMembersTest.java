@@ -1,10 +1,10 @@
 package io.synod.integration.members;
 
+import static io.synod.integration.harness.ClusterShape.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
-import io.synod.integration.harness.ClusterShape;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
 import io.synod.integration.harness.Waiting;
@@ -28,14 +28,9 @@ class PromisedMembersTest {
   private OperatedCluster cluster;
   private ServersInProcess servers;
 
-  private static ClusterShape shape(String name) {
-    return ClusterShape.all().stream().filter(each -> each.name().equals(name)).findFirst()
-        .orElseThrow();
-  }
-
   @BeforeEach
   void start() throws Exception {
-    cluster = new OperatedCluster(shape("multi-paxos"), directory, false);
+    cluster = new OperatedCluster(named("multi-paxos"), directory, false);
     servers = cluster.servers;
     cluster.start();
   }
@@ -90,7 +85,7 @@ class PromisedMembersTest {
 
   @Test
   void oneOfThreeProcessesRestartsWithTwoDisks() throws Exception {
-    cluster.members.addAll(cluster.newPassives(shape("disk-paxos")).subList(0, 2));
+    cluster.members.addAll(cluster.newPassives(named("disk-paxos")).subList(0, 2));
     members("set", RealCluster.text(cluster.members));
     cluster.assertServes();
 

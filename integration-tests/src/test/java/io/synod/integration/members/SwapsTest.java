@@ -1,5 +1,6 @@
 package io.synod.integration.members;
 
+import static io.synod.integration.harness.ClusterShape.named;
 import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -79,13 +80,8 @@ class SwapsTest {
     underLoad(this::swapMembers);
   }
 
-  private static ClusterShape shape(String name) {
-    return ClusterShape.all().stream().filter(each -> each.name().equals(name)).findFirst()
-        .orElseThrow();
-  }
-
   private void underLoad(Step swaps) throws Exception {
-    try (OperatedCluster started = new OperatedCluster(shape("multi-paxos"), directory, true)) {
+    try (OperatedCluster started = new OperatedCluster(named("multi-paxos"), directory, true)) {
       cluster = started;
       servers = started.servers;
       cluster.start();
@@ -165,7 +161,7 @@ class SwapsTest {
   private void swapMembers() throws Exception {
     measure("certificates", this::renewCertificates);
     for (String variant : List.of("disk-paxos", "shared-storage", "sql", "witness")) {
-      measure("variant " + variant + " and back", () -> passiveAcceptorsAndBack(shape(variant)));
+      measure("variant " + variant + " and back", () -> passiveAcceptorsAndBack(named(variant)));
     }
     measure("storage file to memory", () -> replaceEachMember("memory"));
     measure("storage memory to file", () -> replaceEachMember("file"));

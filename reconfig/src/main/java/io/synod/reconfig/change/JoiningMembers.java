@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 /**
  * The members of a requested configuration whose store has no vote in the active one. They learn
  * the log first, and the change is proposed only when they have caught up, so that they cannot
- * delay the service. Whoever gets a vote or another address must answer there after the request:
+ * delay the service. A member that gets a vote or an address must answer there after the request:
  * an earlier message may have come from a store that is now lost.
  */
 final class JoiningMembers {
