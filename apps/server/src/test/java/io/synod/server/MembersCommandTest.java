@@ -178,7 +178,7 @@ class MembersCommandTest {
   void listShowsWhatEachMemberRuns() throws IOException {
     assertThat(run("members list")).isZero();
     assertThat(out.toString())
-        .containsPattern("n2 +rocksdb +netty\\+shm +mixed +lease +thrifty +fast +1.0");
+        .containsPattern("n2 +rocksdb +netty\\+shm +mixed +lease +1.0 .abc. +thrifty +fast");
     assertThat(run("members list --json")).isZero();
     assertThat(lastLine().path("members").valueStream().map(m -> m.path("storage").textValue()))
         .containsExactly("file", "rocksdb", null);
