@@ -5,4 +5,7 @@
  *
  * <p>May use its sub-packages. Never the server, the tools or the testkit.
  */
+@Internal
 package io.synod.commands;
+
+import io.synod.api.Internal;

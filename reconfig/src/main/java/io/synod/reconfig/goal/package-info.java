@@ -4,4 +4,7 @@
  *
  * <p>May use {@code rules}.
  */
+@Internal
 package io.synod.reconfig.goal;
+
+import io.synod.api.Internal;

@@ -3,4 +3,7 @@
  *
  * <p>May use the runtime. Never a command.
  */
+@Internal
 package io.synod.commands.application;
+
+import io.synod.api.Internal;

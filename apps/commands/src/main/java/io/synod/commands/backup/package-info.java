@@ -5,4 +5,7 @@
  * <p>May use {@code application}, {@code cli}, {@code client}, {@code node}, the runtime, which has
  * the format, and the storage {@code file}.
  */
+@Internal
 package io.synod.commands.backup;
+
+import io.synod.api.Internal;

@@ -4,4 +4,7 @@
  *
  * <p>May use {@code security} and {@code quorum}, but no other package of the commands.
  */
+@Internal
 package io.synod.commands.cli;
+
+import io.synod.api.Internal;

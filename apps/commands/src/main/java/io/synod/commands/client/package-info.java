@@ -5,4 +5,7 @@
  * <p>May use {@code cli}, {@code security}, and the requests that {@code admin} defines. Never a
  * command.
  */
+@Internal
 package io.synod.commands.client;
+
+import io.synod.api.Internal;

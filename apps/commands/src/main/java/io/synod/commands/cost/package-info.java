@@ -4,4 +4,7 @@
  *
  * <p>May use the runtime's configuration and wiring, and the algorithms. Never a command.
  */
+@Internal
 package io.synod.commands.cost;
+
+import io.synod.api.Internal;

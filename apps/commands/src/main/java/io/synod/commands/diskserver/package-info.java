@@ -4,4 +4,7 @@
  * <p>May use {@code cli}, {@code security}, and {@code storage.disk}, which has the server itself.
  * Never the runtime: it runs no node.
  */
+@Internal
 package io.synod.commands.diskserver;
+
+import io.synod.api.Internal;

@@ -5,4 +5,7 @@
  * <p>May use {@code client}, the requests of {@code admin}, and {@code cli}; for a recovery
  * also {@code node}, {@code application} and the runtime.
  */
+@Internal
 package io.synod.commands.hosts;
+
+import io.synod.api.Internal;

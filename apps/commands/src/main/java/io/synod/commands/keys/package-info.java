@@ -4,4 +4,7 @@
  * <p>May use {@code security}, {@code cli}, {@code runtime.config}, Netty and Bouncy Castle. Never
  * a port or another command.
  */
+@Internal
 package io.synod.commands.keys;
+
+import io.synod.api.Internal;

@@ -5,4 +5,7 @@
  * <p>May use {@code client} and the requests of {@code admin}, {@code cli}, {@code node}
  * and {@code application}, and the runtime and the algorithms for their settings and formats.
  */
+@Internal
 package io.synod.commands.members;
+
+import io.synod.api.Internal;

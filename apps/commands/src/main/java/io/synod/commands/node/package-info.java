@@ -6,4 +6,7 @@
  * <p>May use the libraries, the algorithms, {@code application}, {@code cli}, {@code client} and
  * {@code cost}. Never the commands of other packages; they use this one.
  */
+@Internal
 package io.synod.commands.node;
+
+import io.synod.api.Internal;
