@@ -476,6 +476,20 @@
                   <exclude>io/netty/channel/DefaultMaxBytesRecvByteBufAllocator*</exclude>
                   <exclude>io/netty/channel/PendingWriteQueue*</exclude>
                   <exclude>io/netty/handler/stream/ChunkedWriteHandler*</exclude>
+                  <exclude>io/netty/channel/epoll/Epoll*DatagramChannel*</exclude>
+                  <exclude>io/netty/channel/socket/nio/Nio*DomainSocketChannel*</exclude>
+                  <exclude>io/netty/channel/socket/nio/NioDatagramChannel*</exclude>
+                  <exclude>io/netty/channel/socket/DefaultDatagramChannelConfig*</exclude>
+                  <exclude>io/netty/handler/ssl/*SniHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/SslClientHelloHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/SslMasterKeyHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/util/Fingerprint*</exclude>
+                  <exclude>io/netty/handler/codec/AsciiHeadersEncoder*</exclude>
+                  <exclude>io/netty/handler/codec/DelimiterBasedFrameDecoder*</exclude>
+                  <exclude>io/netty/handler/codec/json/**</exclude>
+                  <exclude>io/netty/handler/flush/**</exclude>
+                  <exclude>io/netty/handler/timeout/WriteTimeoutHandler*</exclude>
+                  <exclude>io/netty/util/Domain*Mapping*</exclude>
                 </excludes>
               </filter>
             </filters>
