@@ -27,11 +27,12 @@ final class MembersApi {
   }
 
   CompletionStage<AdminResponse> list(AdminRequest request) {
-    return status().thenCombine(Answers.soon(node.membership().status()), MembersJson::status)
-        .thenCombine(Answers.soon(node.membership().goal()), (fields, progress) -> {
+    return Answers.soon(node.membership().goal()).thenCompose(progress ->
+        status().thenCombine(Answers.soon(node.membership().status()), (own, members) -> {
+          Map<String, Object> fields = MembersJson.status(own, members);
           fields.put("goal", progress.goal().isNone() ? null : GoalApi.fields(progress));
           return AdminResponse.ok(fields);
-        });
+        }));
   }
 
   CompletionStage<AdminResponse> cancel(AdminRequest request) {
