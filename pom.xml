@@ -33,7 +33,7 @@
     <module>testkit/uncaught</module>
     <module>api</module>
     <module>modules/quorum</module>
-    <module>modules/retransmission</module>
+    <module>modules/peers</module>
     <module>modules/host-journal</module>
     <module>modules/legacy</module>
     <module>modules/register</module>
@@ -225,7 +225,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host-journal</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-peers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-legacy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-abd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId><version>${project.version}</version></dependency>

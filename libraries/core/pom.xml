@@ -21,7 +21,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <!-- Merged into this jar. -->
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId></dependency>
-    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-peers</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host-journal</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-legacy</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId></dependency>

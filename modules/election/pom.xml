@@ -18,7 +18,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
-    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-peers</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

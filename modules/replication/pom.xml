@@ -18,7 +18,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
-    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-peers</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-legacy</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-fakes</artifactId><scope>test</scope></dependency>
   </dependencies>

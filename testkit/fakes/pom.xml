@@ -17,7 +17,7 @@
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId></dependency>
-    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-peers</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
   </dependencies>
 </project>

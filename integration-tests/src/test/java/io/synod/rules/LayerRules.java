@@ -112,23 +112,23 @@ final class LayerRules {
   private static Map<String, List<String>> layers() {
     Map<String, List<String>> layers = new LinkedHashMap<>();
     layers.put("quorum", List.of());
-    layers.put("retransmission", List.of());
+    layers.put("peers", List.of());
     layers.put("legacy", List.of());
     layers.put("host.journal", List.of());
-    layers.put("register", List.of("quorum", "retransmission"));
-    layers.put("passive", List.of("retransmission", "register"));
-    layers.put("consensus", List.of("quorum", "retransmission", "register"));
-    layers.put("broadcast", List.of("quorum", "retransmission", "register", "consensus"));
-    layers.put("replication", List.of("retransmission", "legacy"));
+    layers.put("register", List.of("quorum", "peers"));
+    layers.put("passive", List.of("peers", "register"));
+    layers.put("consensus", List.of("quorum", "peers", "register"));
+    layers.put("broadcast", List.of("quorum", "peers", "register", "consensus"));
+    layers.put("replication", List.of("peers", "legacy"));
     // Beside the others: they know a leader, or a shared memory, through the api only.
-    layers.put("election", List.of("quorum", "retransmission"));
-    layers.put("abd", List.of("quorum", "retransmission"));
+    layers.put("election", List.of("quorum", "peers"));
+    layers.put("abd", List.of("quorum", "peers"));
     // The papers' own algorithms, to be read: they use nothing, and nothing uses them.
     layers.put("figures", List.of());
-    layers.put("reconfig", List.of("quorum", "retransmission"));
+    layers.put("reconfig", List.of("quorum", "peers"));
     // Above them: it connects the layers of one node.
-    layers.put("node", List.of("retransmission", "replication", "reconfig"));
-    layers.put("host", List.of("retransmission", "reconfig", "node"));
+    layers.put("node", List.of("peers", "replication", "reconfig"));
+    layers.put("host", List.of("peers", "reconfig", "node"));
     return Collections.unmodifiableMap(layers);
   }
 }

@@ -4,7 +4,7 @@ import io.synod.admin.http.AdminResponse;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -16,7 +16,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
-import io.synod.retransmission.LinkWatch;
+import io.synod.peers.liveness.LinkWatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

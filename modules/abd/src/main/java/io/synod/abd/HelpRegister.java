@@ -4,7 +4,7 @@ import io.synod.api.abd.AtomicRegisters;
 import io.synod.api.abd.Tag;
 import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.AskedPeers;
+import io.synod.peers.retransmission.AskedPeers;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

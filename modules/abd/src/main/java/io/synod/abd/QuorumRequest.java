@@ -3,7 +3,7 @@ package io.synod.abd;
 import io.synod.api.message.AbdMessage.Answer;
 import io.synod.api.message.AbdMessage.Request;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Retransmission;
+import io.synod.peers.retransmission.Retransmission;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

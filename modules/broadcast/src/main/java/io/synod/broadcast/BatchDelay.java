@@ -1,8 +1,8 @@
 package io.synod.broadcast;
 
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 
 /**
  * Decides whether the next batch waits a little. Callers that have just received an answer often

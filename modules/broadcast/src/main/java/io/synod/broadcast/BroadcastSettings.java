@@ -1,7 +1,7 @@
 package io.synod.broadcast;
 
 import io.synod.api.plugin.Setting;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 import java.util.List;
 

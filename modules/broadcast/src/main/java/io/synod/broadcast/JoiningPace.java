@@ -3,7 +3,7 @@ package io.synod.broadcast;
 import io.synod.api.effect.Clock;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -4,7 +4,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 
 /**
  * Whether this node learns decisions. An auxiliary does not, because it may be too small for the

@@ -2,7 +2,7 @@ package io.synod.broadcast;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -5,8 +5,8 @@ import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 import java.util.function.Supplier;
 

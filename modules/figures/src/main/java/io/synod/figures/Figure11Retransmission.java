@@ -9,7 +9,8 @@ import java.util.function.BiConsumer;
 /**
  * Figure 11: the retransmission module. What is s-sent to a process that stays up is s-received as
  * long as the sender does not crash. Line numbers are those of the figure. In production: {@code
- * io.synod.retransmission.Retransmission} and {@code io.synod.register.proposer.AcceptorProgress}.
+ * io.synod.peers.retransmission.Retransmission} and {@code
+ * io.synod.register.proposer.AcceptorProgress}.
  */
 public final class Figure11Retransmission implements Receiver {
   /** ACK(m). */

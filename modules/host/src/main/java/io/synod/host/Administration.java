@@ -22,7 +22,7 @@ import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
 import io.synod.node.SuccessorTokens;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

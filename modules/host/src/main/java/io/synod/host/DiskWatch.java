@@ -1,6 +1,6 @@
 package io.synod.host;
 
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.Optional;
 
 /**

@@ -15,7 +15,7 @@ import io.synod.host.replica.HostLink;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

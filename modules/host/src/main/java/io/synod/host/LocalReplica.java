@@ -10,7 +10,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

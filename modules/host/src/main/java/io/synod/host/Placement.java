@@ -5,7 +5,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.List;

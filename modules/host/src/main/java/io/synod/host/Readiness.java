@@ -7,7 +7,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.replica.ReplicaReport;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

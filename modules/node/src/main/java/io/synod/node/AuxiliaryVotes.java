@@ -9,9 +9,9 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
+import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.SnapshotPolicy;
-import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -10,7 +10,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.node.plugin.PluginHost;
-import io.synod.retransmission.LinkWatch;
+import io.synod.peers.liveness.LinkWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -22,6 +22,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.replication.StateMachine;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.time.LogTime;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.ForwardedDeletions;
 import io.synod.replication.Replica;
 import io.synod.replication.apply.LimitsUpdate;
@@ -35,7 +36,6 @@ import io.synod.replication.log.PeerFormats;
 import io.synod.replication.verify.ComparisonBudget;
 import io.synod.replication.verify.DivergenceChecks;
 import io.synod.replication.verify.StateVerifier;
-import io.synod.retransmission.FailureDetector;
 import java.util.Optional;
 import java.util.function.Predicate;
 

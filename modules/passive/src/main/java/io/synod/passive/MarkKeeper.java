@@ -9,8 +9,8 @@ import io.synod.api.model.StoreMark;
 import io.synod.api.passive.ProcessNote;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.StorageException;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -9,9 +9,9 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.peers.timing.Durations;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.retransmission.Durations;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

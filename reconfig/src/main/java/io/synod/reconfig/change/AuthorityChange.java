@@ -6,8 +6,8 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.synod.reconfig.change;
 
-import static io.synod.retransmission.FailureDetector.GONE_NANOS;
+import static io.synod.peers.liveness.FailureDetector.GONE_NANOS;
 
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Era;

@@ -8,7 +8,7 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

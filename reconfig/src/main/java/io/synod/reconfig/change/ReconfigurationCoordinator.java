@@ -1,6 +1,6 @@
 package io.synod.reconfig.change;
 
-import static io.synod.retransmission.FailureDetector.GONE_NANOS;
+import static io.synod.peers.liveness.FailureDetector.GONE_NANOS;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
@@ -21,11 +21,11 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -8,8 +8,8 @@ import io.synod.api.message.ReconfigMessage.Signal;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 import java.util.Optional;
 
 /**

@@ -43,7 +43,7 @@ import io.synod.node.ChainMember;
 import io.synod.node.FollowerVoteCounter;
 import io.synod.node.LayerPlugins;
 import io.synod.node.plugin.PluginHost;
-import io.synod.retransmission.LinkWatch;
+import io.synod.peers.liveness.LinkWatch;
 import io.synod.runtime.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;

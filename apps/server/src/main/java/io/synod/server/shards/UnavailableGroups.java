@@ -3,7 +3,7 @@ package io.synod.server.shards;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.Overview;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -3,7 +3,7 @@ package io.synod.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.ClusterRestore;

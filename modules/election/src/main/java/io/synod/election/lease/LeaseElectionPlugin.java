@@ -8,7 +8,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.election.omega.OmegaPlugin;
-import io.synod.retransmission.ClockDrift;
+import io.synod.peers.timing.ClockDrift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@
  * That voter grants the lease to one node at a time, for D on its own clock. This is at least D /
  * (1 + d) of true time if no clock is wrong by more than d. The holder counts from the sending of
  * its request and uses a grant for U on its own clock, which is at most U / (1 - d) of true time. U
- * is {@link io.synod.retransmission.ClockDrift#usable}, so the holder stops first. A voter that a
+ * is {@link io.synod.peers.timing.ClockDrift#usable}, so the holder stops first. A voter that a
  * new configuration adds waits like one that starts.
  *
  * <p>During a change of members, or if clocks exceed their limit, two nodes may hold a lease for a

@@ -7,7 +7,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

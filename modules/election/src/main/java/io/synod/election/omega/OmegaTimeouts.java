@@ -2,8 +2,8 @@ package io.synod.election.omega;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 import java.util.List;
 

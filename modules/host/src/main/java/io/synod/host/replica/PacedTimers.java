@@ -4,9 +4,9 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
 import io.synod.api.effect.Timers.Timer;
 import io.synod.node.Activity.Pace;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
+import io.synod.peers.timing.TimerKind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;

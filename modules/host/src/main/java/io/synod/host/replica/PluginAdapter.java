@@ -2,9 +2,9 @@ package io.synod.host.replica;
 
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.plugin.Plugin;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
+import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 
 /**

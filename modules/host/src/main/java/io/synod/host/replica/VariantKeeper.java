@@ -11,9 +11,9 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.Activity;
 import io.synod.node.NodeCore;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.rules.Suspension;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.function.Function;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.effect.Timers;
 import io.synod.node.Activity.Pace;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.TimerKind;
 import io.synod.testkit.fake.LayerHarness;
 import org.junit.jupiter.api.Test;
 

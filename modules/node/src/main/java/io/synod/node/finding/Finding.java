@@ -1,7 +1,7 @@
 package io.synod.node.finding;
 
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.synod.node.finding;
 
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,9 +9,9 @@ import io.synod.api.model.Role;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Concerns;
 import io.synod.node.finding.MemberText;
+import io.synod.peers.liveness.FailureDetector;
+import io.synod.peers.liveness.PeerRecords;
 import io.synod.reconfig.change.ActiveConfiguration;
-import io.synod.retransmission.FailureDetector;
-import io.synod.retransmission.PeerRecords;
 import java.util.List;
 import java.util.Optional;
 

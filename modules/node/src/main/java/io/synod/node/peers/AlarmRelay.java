@@ -5,7 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.RoundBasedRegister;
-import io.synod.retransmission.FailureDetector;
+import io.synod.peers.liveness.FailureDetector;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

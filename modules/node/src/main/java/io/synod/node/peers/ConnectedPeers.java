@@ -8,8 +8,8 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.change.ActiveConfiguration;
-import io.synod.retransmission.FailureDetector;
 import java.util.Optional;
 import java.util.TreeSet;
 

@@ -11,7 +11,7 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Finding;
-import io.synod.retransmission.FailureDetector;
+import io.synod.peers.liveness.FailureDetector;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;

@@ -7,8 +7,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.change.ActiveConfiguration;
-import io.synod.retransmission.FailureDetector;
 import java.util.Map;
 import java.util.Optional;
 

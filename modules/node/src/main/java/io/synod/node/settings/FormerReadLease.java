@@ -6,7 +6,7 @@ import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.LocalAcceptor;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 
 /**

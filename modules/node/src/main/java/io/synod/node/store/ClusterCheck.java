@@ -13,7 +13,7 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.node.peers.PeerNetwork;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.TimerKind;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;

@@ -5,8 +5,8 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.ChangeSettings;
-import io.synod.retransmission.TimerKind;
 
 /**
  * Decides whether the empty store of an initial member may help to found a cluster. If the cluster

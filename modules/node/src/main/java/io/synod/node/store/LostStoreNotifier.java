@@ -6,7 +6,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.util.Optional;
 
 /**

@@ -21,7 +21,7 @@ import io.synod.node.store.CheckResult.Reason;
 import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
-import io.synod.retransmission.Retransmission;
+import io.synod.peers.retransmission.Retransmission;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

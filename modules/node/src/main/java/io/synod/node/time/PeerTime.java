@@ -1,7 +1,7 @@
 package io.synod.node.time;
 
 import io.synod.api.message.ReplicationMessage.TimeReply;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 
 /** The last answer of a peer about its time, and when it arrived. */

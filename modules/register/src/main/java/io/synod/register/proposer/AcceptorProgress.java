@@ -5,7 +5,7 @@ import io.synod.api.message.RegisterMessage.ConfirmLeadership;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Retransmission;
+import io.synod.peers.retransmission.Retransmission;
 
 /**
  * The progress of one acceptor in one ballot: which instances were sent and which are acknowledged.

@@ -5,7 +5,7 @@ import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.LinkWatch;
+import io.synod.peers.liveness.LinkWatch;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;

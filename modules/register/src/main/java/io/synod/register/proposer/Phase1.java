@@ -13,7 +13,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.Phase1Outcome;
-import io.synod.retransmission.AskedPeers;
+import io.synod.peers.retransmission.AskedPeers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

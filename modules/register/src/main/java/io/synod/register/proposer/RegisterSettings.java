@@ -2,8 +2,8 @@ package io.synod.register.proposer;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.retransmission.RetransmissionSettings;
-import io.synod.retransmission.VoteDelivery;
+import io.synod.peers.retransmission.RetransmissionSettings;
+import io.synod.peers.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.synod.register.readlease;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.retransmission.ClockDrift;
+import io.synod.peers.timing.ClockDrift;
 import java.time.Duration;
 import java.util.List;
 

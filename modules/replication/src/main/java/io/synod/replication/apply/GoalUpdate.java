@@ -3,11 +3,11 @@ package io.synod.replication.apply;
 import io.synod.api.format.Feature;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.plugin.NodeContext;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.NumberedGoal;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
 import java.util.Optional;
 import java.util.function.Consumer;
 

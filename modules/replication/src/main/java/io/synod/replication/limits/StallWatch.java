@@ -1,7 +1,7 @@
 package io.synod.replication.limits;
 
 import io.synod.api.effect.Clock;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 
 /**
  * Measures for how long one kind of request has had no answer. A time-out is no answer, so the

@@ -8,7 +8,7 @@ import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -11,7 +11,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Schedule;
+import io.synod.peers.timing.Schedule;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;

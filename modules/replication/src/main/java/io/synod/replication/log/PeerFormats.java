@@ -7,7 +7,7 @@ import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.synod.replication.read;
 
 import io.synod.api.effect.Timers;
-import io.synod.retransmission.Durations;
-import io.synod.retransmission.TimerKind;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.TimerKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.synod.replication.session;
 
 import io.synod.api.replication.Outcome;
+import io.synod.peers.retransmission.Retransmission;
 import io.synod.replication.log.LogEntry;
-import io.synod.retransmission.Retransmission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,9 +1,9 @@
 package io.synod.replication.session;
 
 import io.synod.api.model.InstanceId;
+import io.synod.peers.retransmission.Retransmission;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
-import io.synod.retransmission.Retransmission;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.synod.replication.verify;
 
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.util.function.LongSupplier;
 
 /**

@@ -7,7 +7,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.passive.sharedstorage.LockTimings;
-import io.synod.retransmission.ClockDrift;
+import io.synod.peers.timing.ClockDrift;
 import io.synod.storage.file.SharedDisk;
 import java.net.URI;
 import java.util.List;

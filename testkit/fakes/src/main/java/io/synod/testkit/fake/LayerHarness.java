@@ -13,7 +13,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
-import io.synod.retransmission.Retransmission;
+import io.synod.peers.retransmission.Retransmission;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

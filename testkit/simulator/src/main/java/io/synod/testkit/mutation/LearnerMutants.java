@@ -5,7 +5,7 @@ import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.VoteDelivery;
+import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.node.ForwardingProcess;

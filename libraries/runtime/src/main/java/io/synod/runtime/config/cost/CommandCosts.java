@@ -6,7 +6,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
-import io.synod.retransmission.VoteDelivery;
+import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.runtime.config.NodeConfig;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.synod.runtime.host.backup;
 
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.synod.runtime.host.backup;
 import io.synod.api.log.PieceStream;
 import io.synod.api.message.HostMessage.Answer;
 import io.synod.api.model.NodeId;
-import io.synod.retransmission.Durations;
+import io.synod.peers.timing.Durations;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.synod.runtime.node.snapshot;
 
+import io.synod.peers.timing.Durations;
 import io.synod.replication.apply.UserCode;
-import io.synod.retransmission.Durations;
 import io.synod.security.SafeLog;
 import java.util.concurrent.Callable;
 

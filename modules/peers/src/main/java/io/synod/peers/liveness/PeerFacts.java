@@ -1,0 +1,77 @@
+package io.synod.peers.liveness;
+
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.InstanceId;
+import java.util.function.LongSupplier;
+
+/**
+ * The observations of one peer. {@link PeerRecords} writes them, and {@link FailureDetector} says
+ * what they mean.
+ *
+ * @param message its last message of any kind
+ * @param report its last report of progress, which has waited for its disk
+ * @param vote the last instance of its last vote that this node has got
+ * @param owed a prefix of the log that this node had on disk then, and the peer has not reported
+ * @param fitness its last report that it is fit to lead
+ */
+record PeerFacts(
+    Moment message, Moment.With<NodeProgress> report, Moment.With<InstanceId> vote,
+    Moment.With<InstanceId> owed, Moment.With<Streak> fitness, Alarms alarms,
+    Attendance attendance, Link link) {
+  /** Reports without a gap: the number of the last, and the time from the first to the last. */
+  record Streak(long number, long nanos) {}
+
+  /**
+   * What the transport and the election say. Both can be wrong.
+   *
+   * @param refused when its port refused a connection, if it has sent nothing since
+   * @param wronglyRefused when it was heard after that without a restart
+   * @param suspected by the election, or because of a refusal
+   * @param heardByFollower while it is suspected here
+   * @param started its first message since its start, or since that of this node
+   * @param dropout when it was last heard again after a pause or a refusal
+   */
+  record Alarms(Moment refused, Moment wronglyRefused, Spell suspected, Spell heardByFollower,
+      Moment started, Moment dropout) {}
+
+  /**
+   * What the roll calls have found.
+   *
+   * @param called the last roll call; the other facts are unknown without one
+   * @param away without a report, or without the store that has the vote
+   * @param mute without an answer to this node as the leader
+   * @param founding as an initial member whose first store still has to meet the others
+   * @param failedToVote when it last counted as failed only because it was mute
+   */
+  record Attendance(Moment called, Spell away, Spell mute, Spell founding, Moment failedToVote) {
+    void forget() {
+      called.forget();
+      away.end();
+      mute.end();
+      founding.end();
+      failedToVote.forget();
+    }
+  }
+
+  /**
+   * The large messages on the link, for {@link LinkWatch}.
+   *
+   * @param arriving a part of a message of the peer has arrived
+   * @param receiving the peer has confirmed a part of a message of this node
+   * @param echoed when the last probe was sent that has its echo
+   */
+  record Link(Moment arriving, Moment receiving, Moment sentLarge, Moment probed, Moment echoed) {}
+
+  /** Whatever counts towards a suspension is measured in the time in which this node has run. */
+  static PeerFacts none(LongSupplier real, LongSupplier running) {
+    return new PeerFacts(
+        new Moment(real), new Moment.With<>(real), new Moment.With<>(real), new Moment.With<>(real),
+        new Moment.With<>(real),
+        new Alarms(new Moment(real), new Moment(real), new Spell(running), new Spell(running),
+            new Moment(real), new Moment(real)),
+        new Attendance(new Moment(running), new Spell(running), new Spell(running),
+            new Spell(running), new Moment(running)),
+        new Link(new Moment(real), new Moment(real), new Moment(real), new Moment(real),
+            new Moment(real)));
+  }
+}

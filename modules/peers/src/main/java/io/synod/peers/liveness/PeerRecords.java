@@ -1,0 +1,239 @@
+package io.synod.peers.liveness;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.ElectionMessage.Recovered;
+import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The table of a node with the {@link PeerFacts} of each peer. The layers record what they
+ * observe here, and ask the {@link FailureDetector} what follows. Loop thread only.
+ */
+public final class PeerRecords {
+  private final Clock clock;
+  private final long startedAt;
+  private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
+  private Predicate<NodeId> vouched = peer -> false;
+  private LongSupplier covered = () -> 0;
+  /** The time in which this node has run, as of {@link #countedAt}. */
+  private long runningNanos;
+  private long countedAt;
+
+  PeerRecords(Clock clock) {
+    this.clock = clock;
+    this.startedAt = clock.nanos();
+    this.countedAt = startedAt;
+  }
+
+  /** The table of that node. Keep it: effects without a {@link LinkWatch} get a new one. */
+  public static PeerRecords of(NodeContext context) {
+    return LinkWatch.of(context).records(context.clock());
+  }
+
+  PeerFacts about(NodeId peer) {
+    PeerFacts facts = table.get(peer);
+    if (facts == null) {
+      facts = PeerFacts.none(clock::nanos, () -> runningNanos);
+      table.put(peer, facts);
+    }
+    return facts;
+  }
+
+  Collection<PeerFacts> all() {
+    return table.values();
+  }
+
+  long uptime() {
+    return clock.nanos() - startedAt;
+  }
+
+  /**
+   * A host knows which replicas run, although they send nothing while they sleep. While it vouches
+   * for a peer, that peer counts as heard, and its last report as new.
+   */
+  public void vouchedBy(Predicate<NodeId> host) {
+    vouched = host;
+  }
+
+  public boolean isVouchedFor(NodeId peer) {
+    return vouched.test(peer);
+  }
+
+  /** Sets what says for how long something has sent heartbeats in place of this node's loop. */
+  public void coveredBy(LongSupplier standIn) {
+    covered = standIn;
+  }
+
+  /** The sum of this node's pauses in which its peers have still heard it. */
+  public long coveredNanos() {
+    return covered.getAsLong();
+  }
+
+  /** Any message of that peer has arrived. */
+  public void heard(NodeId peer, Message message) {
+    PeerFacts facts = about(peer);
+    PeerFacts.Alarms alarms = facts.alarms();
+    if (message instanceof Recovered || !alarms.started().hasHappened()) {
+      alarms.started().mark();
+      alarms.wronglyRefused().forget();
+      alarms.dropout().forget();
+    } else if (alarms.refused().hasHappened()) {
+      alarms.wronglyRefused().mark();
+      alarms.dropout().mark();
+    } else if (FailureDetector.hasPaused(facts)) {
+      alarms.dropout().mark();
+    }
+    alarms.refused().forget();
+    facts.message().mark();
+  }
+
+  public void reported(NodeId peer, NodeProgress progress) {
+    about(peer).report().mark(progress);
+  }
+
+  /** Its acceptor has answered. */
+  public void replied(NodeId peer, RegisterMessage.Reply reply) {
+    if (reply instanceof RegisterMessage.Accepted accepted) {
+      about(peer).vote().mark(accepted.upTo());
+    }
+  }
+
+  public Optional<NodeProgress> lastReport(NodeId peer) {
+    return about(peer).report().value();
+  }
+
+  /** In nanoseconds. The next report may wait behind a large message, whose bytes count instead. */
+  public OptionalLong sinceReport(NodeId peer) {
+    PeerFacts facts = about(peer);
+    if (!facts.report().hasHappened()) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        isVouchedFor(peer) ? 0 : Math.min(facts.report().age(), facts.link().arriving().age()));
+  }
+
+  /** The port of that peer refuses connections. Returns whether that is news. */
+  public boolean refused(NodeId peer) {
+    Moment refused = about(peer).alarms().refused();
+    boolean isNews = !refused.hasHappened();
+    refused.mark();
+    return isNews;
+  }
+
+  /** Whether any peer has sent nothing since its port refused. */
+  public boolean anyRefuses() {
+    for (PeerFacts facts : table.values()) {
+      if (facts.alarms().refused().hasHappened()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Of the {@code replicas}, these are the {@code suspects} now. Other peers raise no alarms. */
+  public void suspected(
+      Collection<NodeId> replicas, Set<NodeId> suspects, Predicate<NodeId> heardByFollower) {
+    countRunningTime();
+    for (NodeId peer : suspects) {
+      about(peer).alarms().suspected().observe(true, 0);
+      about(peer).alarms().heardByFollower().observe(heardByFollower.test(peer), 0);
+    }
+    forAllBut(suspects, facts -> facts.alarms().suspected().end());
+    forAllBut(replicas, facts -> facts.alarms().refused().forget());
+  }
+
+  /**
+   * The one place that discounts this node's own pauses. Messages may wait unhandled after one, so
+   * each suspicion begins again.
+   */
+  private void countRunningTime() {
+    long step = clock.nanos() - countedAt;
+    countedAt += step;
+    runningNanos += Math.min(step, FailureDetector.OWN_PAUSE_NANOS);
+    if (step > FailureDetector.OWN_PAUSE_NANOS) {
+      table.values().forEach(facts -> facts.alarms().suspected().end());
+    }
+  }
+
+  /** Begins a roll call of these members. */
+  public void beginRollCall(Collection<NodeId> members) {
+    countRunningTime();
+    keepAttendanceOf(members);
+  }
+
+  /** Forgets what roll calls have found about all others. */
+  public void keepAttendanceOf(Collection<NodeId> members) {
+    forAllBut(members, facts -> facts.attendance().forget());
+  }
+
+  /** What a roll call has found; see {@link PeerFacts.Attendance}. */
+  public void called(NodeId member, boolean away, boolean mute, boolean founding) {
+    PeerFacts.Attendance attendance = about(member).attendance();
+    long passed = FailureDetector.sinceRollCall(attendance);
+    attendance.called().mark();
+    attendance.away().observe(away, passed);
+    attendance.mute().observe(mute, passed);
+    attendance.founding().observe(founding, passed);
+  }
+
+  /** That member counts as failed, although it reports. */
+  public void failedToVote(NodeId member) {
+    about(member).attendance().failedToVote().mark();
+  }
+
+  /** This node has the log up to there, and that peer has not. An earlier debt stays. */
+  public void owes(NodeId peer, InstanceId upTo) {
+    if (!about(peer).owed().hasHappened()) {
+      about(peer).owed().mark(upTo);
+    }
+  }
+
+  /** That peer has the log up to there, which may settle its debt. */
+  public void holds(NodeId peer, InstanceId upTo) {
+    if (about(peer).owed().value().filter(upTo::before).isEmpty()) {
+      about(peer).owed().forget();
+    }
+  }
+
+  /** All others need not keep up with the log. */
+  public void keepDebtsOf(Collection<NodeId> peers) {
+    forAllBut(peers, facts -> facts.owed().forget());
+  }
+
+  /** That member is fit to lead. A gap in the numbers shows a loss, a lapse or a restart. */
+  public void reportedFit(NodeId member, long number) {
+    Moment.With<PeerFacts.Streak> fitness = about(member).fitness();
+    Optional<PeerFacts.Streak> streak = FailureDetector.ifFresh(fitness);
+    if (streak.filter(last -> last.number() == number).isEmpty()) {
+      long nanos = streak.filter(last -> last.number() + 1 == number)
+          .map(last -> last.nanos() + fitness.age()).orElse(0L);
+      fitness.mark(new PeerFacts.Streak(number, nanos));
+    }
+  }
+
+  /** The time for which all others have been fit starts again with their next report. */
+  public void keepFitnessOf(Collection<NodeId> members) {
+    forAllBut(members, facts -> facts.fitness().forget());
+  }
+
+  private void forAllBut(Collection<NodeId> kept, Consumer<PeerFacts> action) {
+    table.forEach((peer, facts) -> {
+      if (!kept.contains(peer)) {
+        action.accept(facts);
+      }
+    });
+  }
+}
