@@ -68,6 +68,16 @@ class FailureDetectorTest {
   }
 
   @Test
+  void callsToAnotherAddressAreNotHeldAgainstAMember() {
+    broadcast.heard(N2, 0, STORE, Era.ZERO);
+    assertThat(afterRollCalls(50, true)).contains(Failure.DOES_NOT_VOTE);
+    records.failedToVote(N2);
+    records.readdressed(N2);
+    assertThat(afterRollCalls(1, true)).isEmpty();
+    assertThat(detector.isBack(N2, TIMEOUT)).isTrue();
+  }
+
+  @Test
   void aMemberThatWasNeverHeardGetsTheWholeTimeOutToo() {
     assertThat(afterRollCalls(9, false)).isEmpty();
     assertThat(afterRollCalls(1, false)).contains(Failure.SILENT);

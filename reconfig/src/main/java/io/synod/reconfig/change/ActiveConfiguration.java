@@ -400,7 +400,10 @@ public final class ActiveConfiguration {
     for (Member member : members) {
       if (member.isProcess()) {
         PeerAddress address = PeerAddress.parse(member.acceptor().getAuthority());
-        changed |= !address.equals(addresses.put(member.id(), address));
+        if (!address.equals(addresses.put(member.id(), address))) {
+          detector.records().readdressed(member.id());
+          changed = true;
+        }
       }
     }
     if (changed) {

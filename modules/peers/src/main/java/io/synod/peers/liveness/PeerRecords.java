@@ -189,6 +189,12 @@ public final class PeerRecords {
     attendance.founding().observe(founding, passed);
   }
 
+  /** That member is called at another address now. It owes no answers to the earlier calls. */
+  public void readdressed(NodeId member) {
+    about(member).attendance().mute().end();
+    about(member).attendance().failedToVote().forget();
+  }
+
   /** That member counts as failed, although it reports. */
   public void failedToVote(NodeId member) {
     about(member).attendance().failedToVote().mark();

@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.host.GroupId;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.reconfig.CompareAndSetRegister;
@@ -76,6 +77,8 @@ final class SimulatedGroup implements ViolationReporter {
   /** The replicas that have lost votes. */
   private final Set<NodeId> lost = new TreeSet<>();
 
+  /** The stores with which some of them have begun again. An era can give these a vote. */
+  private final Map<NodeId, Incarnation> renewed = new TreeMap<>();
   private final Map<NodeId, Copy> everyCopy = new LinkedHashMap<>();
   private Optional<MasterState> register = Optional.empty();
 
@@ -163,6 +166,9 @@ final class SimulatedGroup implements ViolationReporter {
       violated("OneHistory", id + " had the store " + plan.incarnation(),
           "it is created again, empty, under the same name and number");
     }
+    if (plan.fresh() && lost.contains(id)) {
+      renewed.put(id, plan.incarnation());
+    }
     return new NodeRun(id, plan.incarnation(), starts.merge(id, 1, Integer::sum), true);
   }
 
@@ -246,6 +252,7 @@ final class SimulatedGroup implements ViolationReporter {
   /** Whether the group goes on, with all it has acknowledged, without those of these replicas. */
   boolean toleratesLossOf(Collection<HostDisk.Stored> replicas) {
     Set<NodeId> failed = new TreeSet<>(lost);
+    failed.removeIf(this::votesAgain);
     replicas.stream().filter(stored -> stored.group() == this).map(HostDisk.Stored::id)
         .forEach(failed::add);
     return !first.isMaster() && entry().isEmpty() || isDoomed()
@@ -253,7 +260,13 @@ final class SimulatedGroup implements ViolationReporter {
             .of(variant).tolerance(each).tolerates(failed));
   }
 
+  private boolean votesAgain(NodeId id) {
+    return eras.without(Set.of()).stream().allMatch(era -> era.member(id)
+        .filter(member -> member.incarnation().equals(renewed.get(id))).isPresent());
+  }
+
   void lost(NodeId id) {
+    renewed.remove(id);
     lost.add(id);
   }
 

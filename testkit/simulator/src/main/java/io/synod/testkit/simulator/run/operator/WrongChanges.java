@@ -123,9 +123,6 @@ record WrongChanges(Site site) {
           "AcceptedChangeWorks", "'" + change.text() + "' cannot work", "it was proposed");
     }
     requireNoEffectIfRefused(change, outcome, made);
-    if (change.text().contains(ELSEWHERE.toString())) {
-      site.time().pass(GIVES_UP); // the leader may yet suspend a member that it has called in vain
-    }
   }
 
   private void requireNoEffectIfRefused(
