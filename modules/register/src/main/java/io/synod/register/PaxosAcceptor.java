@@ -25,7 +25,6 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
-import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
@@ -51,9 +50,6 @@ import java.util.function.Consumer;
  * {@code io.synod.passive.PassiveAcceptorProxy}.
  */
 public final class PaxosAcceptor implements LocalAcceptor {
-  /** The largest number of votes; a proposer has far fewer undecided instances. */
-  private static final FixedLimit MAX_VOTES = new FixedLimit(1 << 16, 256);
-
   private final NodeContext context;
   private final ConfigurationSource configurations;
   /** Receives what must survive a crash. */
@@ -96,7 +92,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     this.configurations = configurations;
     this.journal = kind == AcceptorKind.STABLE ? context.effects()::persist : record -> {};
     this.lease = new AcceptorLease(context);
-    this.maxVotes = MAX_VOTES.in(context.settings());
+    this.maxVotes = RegisterSettings.MAX_VOTES.in(context.settings());
     this.bytesWhileBehind = 2 * context.settings().get(RegisterSettings.STREAM_BYTES);
   }
 

@@ -52,14 +52,13 @@ public final class QuorumRegister implements RoundBasedRegister {
   /** Up to this load of an auxiliary, one more value of any size may be written. */
   private static final long LIGHT_BYTES = AUXILIARY_BYTES / 4;
 
-  /** Counted for each vote, so that their number stays below the acceptor's limit, too. */
-  private static final long VOTE_OVERHEAD = 320;
-
   private final NodeContext context;
   private final Function<Configuration, QuorumSystem> quorums;
   private final Retransmission reminder;
   private final LeaderLease lease;
   private final ChainOrder chain;
+  /** Counted for each vote, so that commands take at most 40 % of the votes of an auxiliary. */
+  private final long voteOverhead;
   private final RecoveredProcesses lost = new RecoveredProcesses();
   private final NonVoters nonVoters = new NonVoters();
   private final PrefixHolders holders = new PrefixHolders();
@@ -87,6 +86,7 @@ public final class QuorumRegister implements RoundBasedRegister {
     this.reminder = retransmission(this::remind);
     this.lease = new LeaderLease(context);
     this.chain = new ChainOrder(context);
+    this.voteOverhead = 5 * AUXILIARY_BYTES / 2 / RegisterSettings.MAX_VOTES.in(context.settings());
   }
 
   private Retransmission retransmission(Runnable resend) {
@@ -190,7 +190,7 @@ public final class QuorumRegister implements RoundBasedRegister {
     writing.onSuspected(suspected);
     writing.open();
     reserveBytes = !writing.usesAuxiliaryProcess() ? 0 : reserveBytes
-        + phase1c.safeValues().stream().mapToLong(QuorumRegister::voteBytes).sum();
+        + phase1c.safeValues().stream().mapToLong(this::voteBytes).sum();
     if (callsReserve && !phase1c.configuration().auxiliaries().isEmpty()) {
       Phase2 phase = writing;
       TimerKind.DEADLINE.after(context.timers(), RESERVE_NANOS, () -> {
@@ -253,8 +253,8 @@ public final class QuorumRegister implements RoundBasedRegister {
     }
   }
 
-  private static long voteBytes(Value value) {
-    return value.size() + VOTE_OVERHEAD;
+  private long voteBytes(Value value) {
+    return value.size() + voteOverhead;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.register.proposer;
 
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.peers.retransmission.RetransmissionSettings;
@@ -9,6 +10,9 @@ import java.util.List;
 
 /** The configuration keys of the register and its retransmission. */
 public final class RegisterSettings {
+  /** The most votes that an acceptor holds; a proposer has far fewer undecided instances. */
+  public static final FixedLimit MAX_VOTES = new FixedLimit(1 << 16, 256);
+
   /** The time without an answer after which a request is sent again. */
   public static final Setting<Duration> RESEND = RetransmissionSettings.RESEND;
 

@@ -31,6 +31,9 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
+import io.synod.api.plugin.FixedLimit;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
 import io.synod.api.register.Phase1Outcome;
 import io.synod.register.Fixtures;
 import io.synod.register.RecordingEffects;
@@ -42,6 +45,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +220,23 @@ class RegisterEraTest {
     assertThat(register.room()).isEqualTo(4L << 20);
     register.decided(InstanceId.FIRST);
     assertThat(register.room()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void commandsLeaveAnAuxiliaryVotesForTheSuspension() {
+    Settings small = Settings.DEFAULTS.with(FixedLimit.TIMES_LEAST, 1);
+    NodeContext usual = Fixtures.context(N1, asked, timers);
+    QuorumRegister limited = new QuorumRegister(new NodeContext(N1, STORE, LATER, asked,
+        usual.clock(), timers, usual.random(), usual.log(), small), Fixtures::majority);
+    limited.onSuspected(Set.of(N3));
+    Member auxiliary = new Member(N4, STORE, URI.create("node://h:1"), Role.AUXILIARY);
+    Configuration cheap = new Configuration(List.of(named(N1), named(N3), auxiliary), "majority");
+    limited.startBallot(new Phase1c(OLD, ONE, cheap, InstanceId.FIRST, List.of()), false, false);
+    int votes = 0;
+    while (limited.room() > 0 && votes < RegisterSettings.MAX_VOTES.in(small)) {
+      limited.write(InstanceId.of(++votes), Value.of(new byte[1]));
+    }
+    assertThat(votes).isBetween(1, RegisterSettings.MAX_VOTES.in(small) / 2);
   }
 
   /** It was about to get another role, and the leader that had sent it the log is gone. */
