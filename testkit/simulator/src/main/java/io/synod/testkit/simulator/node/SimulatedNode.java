@@ -73,6 +73,7 @@ public final class SimulatedNode extends SimulatedMachine
   private Optional<ClientGateway> gateway = Optional.empty();
   private Optional<ClientPort> clientPort = Optional.empty();
   private NodeRun nodeRun;
+  private NodeRun firstRun;
   /** The configuration file of the current run; null if it is the usual one. */
   private OtherFile file;
   private int starts;
@@ -120,6 +121,12 @@ public final class SimulatedNode extends SimulatedMachine
   /** Whether it is running and its acceptor answers. */
   public boolean votes() {
     return process != null && process.votes();
+  }
+
+  /** Whether that configuration gives a vote to the store with which it has started last. */
+  public boolean isNamedBy(Configuration era) {
+    return era.votes(
+        id(), nodeRun.incarnation(), nodeRun.incarnation().equals(firstRun.incarnation()));
   }
 
   /** Whether it trusts that node as the leader. The node must be running. */
@@ -171,6 +178,7 @@ public final class SimulatedNode extends SimulatedMachine
     starts++;
     boolean fresh = disk.open();
     nodeRun = new NodeRun(id(), disk.incarnation(), starts, spec.processes().stable());
+    firstRun = firstRun == null ? nodeRun : firstRun;
     simulator.trace(TraceHash.mix(starts, index()));
     network.restarted(index());
     observer.started(nodeRun);

@@ -134,6 +134,9 @@ final class QuorumPhase {
     QuorumSystem quorums = variant.quorums(configuration);
     Set<NodeId> left = new TreeSet<>(connected);
     left.retainAll(quorums.acceptors());
+    // A pending era may name a new store, which has no vote in the eras before.
+    nodes.stream().filter(node -> !node.isNamedBy(configuration))
+        .forEach(node -> left.remove(node.id()));
     Set<NodeId> failed = new TreeSet<>(quorums.acceptors());
     failed.removeAll(left);
     boolean replaced = VariantTraits.of(variant).tolerance(configuration).survives(failed);
