@@ -490,6 +490,26 @@
                   <exclude>io/netty/handler/flush/**</exclude>
                   <exclude>io/netty/handler/timeout/WriteTimeoutHandler*</exclude>
                   <exclude>io/netty/util/Domain*Mapping*</exclude>
+                  <exclude>io/netty/buffer/search/**</exclude>
+                  <exclude>io/netty/channel/nio/NioEventLoop*</exclude>
+                  <exclude>io/netty/channel/epoll/EpollEventLoopGroup*</exclude>
+                  <exclude>io/netty/channel/epoll/EpollServerDomainSocketChannel*</exclude>
+                  <exclude>io/netty/handler/address/**</exclude>
+                  <exclude>io/netty/handler/codec/ByteToMessageCodec*</exclude>
+                  <exclude>io/netty/handler/codec/DatagramPacket*</exclude>
+                  <exclude>io/netty/handler/codec/serialization/**</exclude>
+                  <exclude>io/netty/handler/codec/string/**</exclude>
+                  <exclude>io/netty/handler/ssl/ApplicationProtocolNegotiationHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/SslContextBuilder*</exclude>
+                  <exclude>io/netty/handler/ssl/util/InsecureTrustManagerFactory*</exclude>
+                  <exclude>io/netty/handler/ssl/util/Simple*</exclude>
+                  <exclude>io/netty/handler/ssl/util/*ManagerFactoryWrapper*</exclude>
+                  <exclude>io/netty/handler/stream/Chunked*File*</exclude>
+                  <exclude>io/netty/handler/stream/Chunked*Stream*</exclude>
+                  <exclude>io/netty/resolver/*HostsFile*</exclude>
+                  <exclude>io/netty/resolver/CompositeNameResolver*</exclude>
+                  <exclude>io/netty/resolver/RoundRobin*</exclude>
+                  <exclude>io/netty/util/internal/Hidden*</exclude>
                 </excludes>
               </filter>
             </filters>
