@@ -396,7 +396,8 @@ final class Codec {
               new String(in.block(), StandardCharsets.UTF_8));
       }
     } catch (KryoException | IllegalArgumentException | DateTimeException e) {
-      throw new ResultNotEncodedException("this client cannot read it: " + e.getMessage());
+      throw Requests.causedBy(
+          e, new ResultNotEncodedException("this client cannot read it: " + e.getMessage()));
     }
   }
 }

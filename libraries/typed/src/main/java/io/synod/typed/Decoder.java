@@ -56,7 +56,7 @@ class Decoder extends Input {
   /** Stands in for a value that this release cannot make. Throws unless that is left out. */
   final Unknown unknown(String what) {
     if (!leavesOut) {
-      throw new KryoException(Unknown.advice(what));
+      throw new Unknown.NeededException(what);
     }
     unknown = new Unknown(what);
     return unknown;

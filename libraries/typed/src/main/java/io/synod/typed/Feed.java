@@ -87,9 +87,9 @@ public final class Feed {
       return new Change(
           applied.position(), applied.timeMillis(), types.command(applied), types.events(applied));
     } catch (IllegalArgumentException e) {
-      throw new QueryFailedException(false, "update this consumer, because it cannot read the"
-          + " change at " + applied.position() + ": "
-          + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+      throw Requests.causedBy(e, new QueryFailedException(false, "update this consumer, because it"
+          + " cannot read the change at " + applied.position() + ": "
+          + Objects.requireNonNullElse(e.getCause(), e).getMessage()));
     }
   }
 

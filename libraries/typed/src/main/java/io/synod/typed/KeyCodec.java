@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.io.ByteArrayOutputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
@@ -40,7 +39,7 @@ record KeyCodec(
       Object[] constants = type.getEnumConstants();
       return number(type, Short.BYTES, key -> ((Enum<?>) key).ordinal(), n -> {
         if (n >= constants.length) {
-          throw new KryoException(Unknown.advice(EnumSerializer.constant(type, n)));
+          throw new Unknown.NeededException(EnumSerializer.constant(type, n));
         }
         return constants[(int) n];
       });

@@ -28,7 +28,8 @@ public final class Requests {
       try {
         return (R) types.use(codec -> codec.decodeResult(command, applied.result()));
       } catch (Codec.ResultNotEncodedException e) {
-        throw new CommandFailedException(Effect.APPLIED, null, "no result: " + e.getMessage());
+        throw causedBy(
+            e, new CommandFailedException(Effect.APPLIED, null, "no result: " + e.getMessage()));
       }
     } else if (outcome instanceof Outcome.ResultDropped dropped) {
       throw new CommandFailedException(Effect.APPLIED, null, dropped.detail());
@@ -56,9 +57,9 @@ public final class Requests {
     try {
       return (R) types.use(codec -> codec.decodeResult(query, answer));
     } catch (Codec.ResultNotEncodedException e) {
-      throw new QueryFailedException(Codec.isHeldBack(answer)
+      throw causedBy(e, new QueryFailedException(Codec.isHeldBack(answer)
           ? RequestFailedException.Kind.CONFLICT : RequestFailedException.Kind.REFUSED,
-          "no answer: " + e.getMessage());
+          "no answer: " + e.getMessage()));
     }
   }
 
@@ -105,5 +106,10 @@ public final class Requests {
     }
     return !(value instanceof Collection<?> || value instanceof Map<?, ?>
         || value instanceof byte[]);
+  }
+
+  static <E extends Exception> E causedBy(Exception cause, E failure) {
+    failure.initCause(cause);
+    return failure;
   }
 }

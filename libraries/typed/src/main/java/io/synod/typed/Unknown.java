@@ -1,20 +1,26 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /**
  * Stands for a value of a later version of the application, in a field that a client leaves out.
  *
  * @param what names the record or constant, for the case that another field needs the value
  */
 record Unknown(String what) {
-  private static final String LACKING =
-      ", which this release of the application lacks: update this client";
+  /** A decoding has met such a value in a field that it cannot leave out. */
+  static final class NeededException extends KryoException {
+    private static final long serialVersionUID = 1L;
 
-  static String advice(String what) {
-    return "it has " + what + LACKING;
+    NeededException(String what) {
+      super("it has " + what + ", which this release of the application lacks: update this client");
+    }
   }
 
-  /** Whether a decoding has failed at such a value, in a field that it cannot leave out. */
-  static boolean isCauseOf(RequestFailedException failure) {
-    return failure.getMessage().contains(LACKING);
+  static boolean isCauseOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(NeededException.class::isInstance);
   }
 }

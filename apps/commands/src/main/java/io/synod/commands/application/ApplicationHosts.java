@@ -39,7 +39,5 @@ public interface ApplicationHosts {
       throws IOException;
 
   /** Whether these are the settings of one of its hosts. */
-  default boolean areIn(Settings settings) {
-    return settings.get(groups()) > 0;
-  }
+  boolean areIn(Settings settings);
 }

@@ -13,6 +13,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
+import io.synod.runtime.node.StateNotReadException;
 import io.synod.runtime.node.backup.NoBackupException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,8 +89,7 @@ public final class RestoreCommand implements Callable<Integer> {
       throw CommandFailedException.usage("cannot restore " + backup + ": " + e.getMessage(), e);
     } catch (StorageException e) {
       throw CommandFailedException.failed("cannot restore " + backup + ": " + e.getMessage()
-          + (config != null && e.getMessage().contains("state machine")
-              ? ". " + MachineOption.ADVICE : ""), e);
+          + (e instanceof StateNotReadException ? ". " + MachineOption.ADVICE : ""), e);
     } catch (IOException e) {
       throw CommandFailedException.usage(
           "cannot read the backup " + backup + ": " + IoErrors.reason(e), e);

@@ -25,6 +25,11 @@ import java.util.stream.IntStream;
 /** Hosts whose groups are the shards of the keys. */
 final class KeyValueHosts implements ApplicationHosts {
   @Override
+  public boolean areIn(Settings settings) {
+    return ServerSettings.isHost(settings);
+  }
+
+  @Override
   public Setting<Integer> groups() {
     return ServerSettings.KV_SHARDS;
   }

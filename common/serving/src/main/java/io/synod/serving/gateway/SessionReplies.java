@@ -15,8 +15,10 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
   private final long first;
   private final int count;
   private final Consumer<ClientMessage> client;
-  private boolean complete;
-  private boolean refused;
+  private Stage stage = Stage.WAITING;
+
+  /** After a refusal, commands that were taken before it may still get their results. */
+  private enum Stage { WAITING, REFUSED, COMPLETE }
 
   /** For {@code count} commands from the sequence {@code first} on. */
   SessionReplies(NodeId self, long session, long first, int count, Consumer<ClientMessage> client) {
@@ -29,22 +31,26 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
 
   /** Whether the client waits for no more replies. */
   boolean isComplete() {
-    return complete;
+    return stage == Stage.COMPLETE;
   }
 
   boolean isUnanswered() {
-    return !complete && !refused;
+    return stage == Stage.WAITING;
   }
 
   @Override
   public void answered(long sequence, Outcome outcome) {
-    complete |= sequence - first >= count - 1;
+    if (sequence - first >= count - 1) {
+      stage = Stage.COMPLETE;
+    }
     client.accept(new ClientMessage.Result(session, sequence, outcome));
   }
 
   @Override
   public void refused(long sequence, boolean overloaded) {
-    refused = true;
+    if (stage == Stage.WAITING) {
+      stage = Stage.REFUSED;
+    }
     client.accept(overloaded
         ? new Refusal(Kind.OVERLOADED, session, sequence, "too many commands wait at " + self)
         : new Refusal(Kind.UNAVAILABLE, session, sequence, self + " reaches no leader"));
@@ -61,7 +67,7 @@ final class SessionReplies implements ReplicatedStateMachine.SessionListener {
   }
 
   private void end(Refusal refusal) {
-    complete = true;
+    stage = Stage.COMPLETE;
     client.accept(refusal);
   }
 }

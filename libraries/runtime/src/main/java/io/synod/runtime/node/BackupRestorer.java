@@ -177,8 +177,8 @@ public final class BackupRestorer {
     } catch (RuntimeException e) {
       backup.readToEnd(); // if it is damaged, that is the cause
       if (e.getCause() instanceof IOException cause) {
-        throw new StorageException("the backup is damaged or incomplete, or it is of another state"
-            + " machine: " + UserCode.threw("restore()", cause), e);
+        throw new StateNotReadException("the backup is damaged or incomplete, or it is of another"
+            + " state machine: " + UserCode.threw("restore()", cause), e);
       }
       throw e;
     }
