@@ -78,7 +78,7 @@ public final class AbdReplica implements MessageHandler {
     this.quorums = quorums;
     this.registerCopies = new RegisterCopies(
         context.effects(), context.settings().get(AbdSettings.CHECKPOINT_BYTES));
-    this.links = LinkWatch.of(context);
+    this.links = LinkWatch.ofNode(context);
     this.stored = new AbdStoredSettings(context.effects());
     this.settings = new AbdSettingsCheck(context, stored);
     this.requests = new QuorumRequests(context, quorums, settings);

@@ -1,7 +1,7 @@
 package io.synod.broadcast;
 
 import io.synod.api.plugin.Setting;
-import io.synod.peers.timing.Schedule;
+import io.synod.peers.timing.Periods;
 import java.time.Duration;
 import java.util.List;
 
@@ -48,10 +48,7 @@ public final class BroadcastSettings {
           + " third fsync");
 
   /** How often nodes report how far they have decided. */
-  public static final Setting<Duration> PROGRESS = Setting.duration(
-      "synod.broadcast.progress-interval", Duration.ofNanos(Schedule.REPORT_PROGRESS.nanos()),
-      Duration.ofMillis(5), Duration.ofMinutes(1),
-      "time between two messages that tell peers up to where instances are decided");
+  public static final Setting<Duration> PROGRESS = Periods.REPORT;
 
   /** The size of one answer to a node that is behind. */
   public static final Setting<Long> CATCH_UP_BYTES = Setting.bytes(

@@ -34,6 +34,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.peers.liveness.PeerRecords;
 import io.synod.peers.retransmission.VoteDelivery;
+import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 import java.util.Optional;
@@ -131,7 +132,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     learner.start(snapshot);
     tick();
     Schedule.REPORT_PROGRESS.repeat(
-        context.timers(), context.settings().nanos(BroadcastSettings.PROGRESS), this::tick);
+        context.timers(), Periods.of(context.settings()).report(), this::tick);
   }
 
   /** Reports the progress of this node, and fetches decisions if it is behind. */

@@ -52,8 +52,8 @@ import io.synod.node.status.StatusParts;
 import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.liveness.LinkWatch;
-import io.synod.peers.liveness.PeerRecords;
 import io.synod.peers.timing.Schedule;
 import io.synod.replication.Replica;
 import java.util.Map;
@@ -95,25 +95,28 @@ public final class NodeCore implements MessageHandler {
         selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
         election, selected.broadcast(), selected.machine(), selected.snapshots());
     plugins = PluginHost.of(context);
-    replication = new Replication(layers, questions::hasLostStore, around, questions, plugins);
+    links = LinkWatch.ofNode(context);
+    FailureDetector detector = FailureDetector.of(context, layers.broadcast());
+    replication =
+        new Replication(layers, detector, questions::hasLostStore, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders(), around.network());
-    peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
+    peers = Peers.of(
+        layers, detector, around.network(), around.space(), around.passives(), questions);
     register = new RegisterMessages(layers, store, peers, around.passives());
     settings = new SettingsAgreement(
-        layers, election, replication.formats(), store, peers.detector(), around.settings());
+        layers, election, replication.formats(), store, detector, around.settings());
     health = new StatusParts(layers, replica, store, peers, settings, around.passives());
     members = new MemberChanges(layers, replication, peers, store, settings, health, events);
     members.coordinator().explainSilenceWith(
         id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
-    links = LinkWatch.of(context);
     succession = new Succession(layers, plugins, peers,
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
-    tenure = new Tenure(layers, peers.detector(), replica::leaderToken);
+    tenure = new Tenure(layers, detector, replica::leaderToken);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     supply = new SnapshotSupply(layers, replication, state.snapshots());
-    rebuild = new Rebuild(layers, questions, peers.detector(), store);
+    rebuild = new Rebuild(layers, questions, detector, store);
     report = new StatusReport(layers, replica, replication.checks(), state.snapshots(),
         health.diagnosis(), store, state::epoch);
     check = new MessageCheck(layers.context(), layers.configurations(), layers.quorums(),
@@ -374,7 +377,7 @@ public final class NodeCore implements MessageHandler {
   /** From now on that host vouches for peers, and tells this node to sleep and wake. */
   public Activity runsInHost(Activity.Host host) {
     health.diagnosis().runsInHost();
-    PeerRecords.of(layers.context())
+    peers.detector().records()
         .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
     return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
   }

@@ -58,14 +58,14 @@ public final class Replication {
   private final ForwardedDeletions deletions;
 
   /** {@code hasLostStore} says whether a member has started with a new store. */
-  Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
+  Replication(ProtocolStack layers, FailureDetector peers, Predicate<Member> hasLostStore,
       Surroundings around, Formats ofNode, PluginServices plugins) {
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.machine = layers.machine();
     this.digests = new LogDigests(layers.context().settings());
     this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
-        () -> time().nowMillis(), layers.configurations()::learners, ofNode);
+        () -> time().nowMillis(), layers.configurations()::learners, ofNode, peers);
     this.applied = new AppliedLog(
         layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
     this.deletions = new ForwardedDeletions(layers.machine());
@@ -80,7 +80,6 @@ public final class Replication {
     replica.limits().refusalReason(around.refusedLimits());
     around.hostsLevel().ifPresent(any -> replica.goal().stored().belongsToGroup());
     replica.holdFirstReadsWhile(time::isMissingInLog);
-    FailureDetector peers = new FailureDetector(context, broadcast);
     replica.notes().expectedOf(
         peer -> !peers.isSilent(peer) && !formats.peerLacks(peer, Feature.VERSION_NOTES));
     layers.broadcast().timeFrom(time);

@@ -27,7 +27,7 @@ class FailureDetectorTest {
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final FailureDetector detector =
-      new FailureDetector(harness.context(Settings.DEFAULTS), broadcast);
+      FailureDetector.of(harness.context(Settings.DEFAULTS), broadcast);
   private final PeerRecords records = detector.records();
 
   private void talks(int millis) {
@@ -75,6 +75,23 @@ class FailureDetectorTest {
     records.readdressed(N2);
     assertThat(afterRollCalls(1, true)).isEmpty();
     assertThat(detector.isBack(N2, TIMEOUT)).isTrue();
+  }
+
+  @Test
+  void allPartsOfANodeGetTheSameDetector() {
+    assertThat(FailureDetector.of(harness.context(Settings.DEFAULTS), broadcast))
+        .isSameAs(detector);
+  }
+
+  @Test
+  void aMemberFlapsOnlyIfItsSuspensionsFollowEachOtherClosely() {
+    records.suspended(N2);
+    harness.advance(60_000);
+    records.suspended(N2);
+    records.suspended(N2);
+    assertThat(detector.flaps(N2)).isFalse();
+    records.suspended(N2);
+    assertThat(detector.flaps(N2)).isTrue();
   }
 
   @Test

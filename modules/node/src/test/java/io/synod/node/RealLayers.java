@@ -14,9 +14,11 @@ import io.synod.api.replication.StateMachine;
 import io.synod.broadcast.PipelinedBroadcastPlugin;
 import io.synod.consensus.MultiPaxosPlugin;
 import io.synod.election.omega.OmegaPlugin;
+import io.synod.node.plugin.PluginHost;
 import io.synod.quorum.CheapPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.StableRegisterPlugin;
+import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.Majorities;
 import java.util.function.Function;
 
@@ -31,6 +33,9 @@ public final class RealLayers {
 
   public static ProtocolStack layers(
       NodeContext context, boolean stable, StateMachine machine, Snapshots snapshots) {
+    if (context.effects() instanceof LayerHarness harness) {
+      harness.offer(new PluginHost());
+    }
     Function<Configuration, QuorumSystem> quorums = era -> era.quorum().equals(CheapPlugin.NAME)
         ? new CheapPlugin().create(era, context.settings()) : Majorities.of(context).apply(era);
     StableRegisterPlugin registers = new StableRegisterPlugin();

@@ -35,6 +35,7 @@ import io.synod.api.replication.ReplicatedStateMachine.Reader;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.retransmission.Retransmission;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
@@ -113,8 +114,8 @@ public final class Replica implements ReplicatedStateMachine {
 
   /** {@code now} estimates the current log time. */
   public Replica(
-      NodeContext context, TotalOrderBroadcast broadcast, StateMachine machine,
-      LongSupplier now, Supplier<Collection<NodeId>> members, Formats formats) {
+      NodeContext context, TotalOrderBroadcast broadcast, StateMachine machine, LongSupplier now,
+      Supplier<Collection<NodeId>> members, Formats formats, FailureDetector detector) {
     Settings settings = context.settings();
     this.context = context;
     this.broadcast = broadcast;
@@ -137,7 +138,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
     this.machine = machine;
     this.notes = new MachineNotes(context, broadcast, machine, applier, forwarder, members);
-    this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members);
+    this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members, detector);
     this.readService = new ReadService(
         context, broadcast,
         new QueryExecutor(context, machine, new QueryContext(applier, now), applier::applied),

@@ -10,6 +10,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.session.SessionTable;
 import io.synod.testkit.fake.FakeBroadcast;
@@ -31,7 +32,8 @@ class IdleSessionsTest {
   private long millis = 1;
   private final Replica replica = new Replica(harness.context(Settings.DEFAULTS), broadcast,
       new ListMachine(), () -> millis, LayerHarness.THREE::learners,
-      Formats.ofPeers((peer, feature) -> false));
+      Formats.ofPeers((peer, feature) -> false),
+      FailureDetector.of(harness.context(Settings.DEFAULTS), broadcast));
   private final List<String> heard = new ArrayList<>();
   private final SessionListener client = new SessionListener() {
     @Override

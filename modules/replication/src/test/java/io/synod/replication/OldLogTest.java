@@ -12,6 +12,7 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.legacy.OldSnapshot;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogEntry;
@@ -49,7 +50,8 @@ class OldLogTest {
         new LayerHarness().context(
             Settings.DEFAULTS.with(ReplicationSettings.SESSION_TIMEOUT, Duration.ofSeconds(10))),
         new FakeBroadcast(), machine, () -> 0, List::of,
-        Formats.ofPeers((peer, feature) -> false));
+        Formats.ofPeers((peer, feature) -> false),
+        FailureDetector.of(new LayerHarness().context(Settings.DEFAULTS), new FakeBroadcast()));
 
     Copy() {
       replica.start();

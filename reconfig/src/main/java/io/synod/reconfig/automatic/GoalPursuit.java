@@ -9,6 +9,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.goal.Condition;
@@ -17,7 +18,6 @@ import io.synod.reconfig.goal.Roster;
 import io.synod.reconfig.rules.Suspension;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,22 +27,13 @@ import java.util.TreeMap;
  * which {@link NextStep} is due. Each leadership has its own, so time-outs begin afresh.
  */
 final class GoalPursuit {
-  /** A member that is suspended so often, each time within {@link #LONGEST_DOUBT}, has failed. */
-  private static final int SUSPENSIONS = 3;
-
-  /** A node that has failed gets no place for the time-out of the goal, within these limits. */
-  private static final long SHORTEST_DOUBT = Durations.PATIENCE / 2;
-  private static final long LONGEST_DOUBT = Durations.SELDOM;
-
   private final NodeContext context;
   private final LatestEra latest;
   private final FailureDetector detector;
   private final ActiveConfiguration tracker;
   private final ReturningMembers returning;
   private final long begun;
-  private final Map<NodeId, Long> failedAt = new TreeMap<>();
-  private final Map<NodeId, Suspensions> suspensions = new TreeMap<>();
-  private List<NodeId> suspended = List.of();
+  private List<NodeId> suspended;
   private MemberGoal goal = MemberGoal.NONE;
   private long askedAt;
 
@@ -52,8 +43,6 @@ final class GoalPursuit {
   /** The search asks the quorum plugin very often, so it is repeated only for other facts. */
   private Optional<Planned> planned = Optional.empty();
   private Optional<String> refusal = Optional.empty();
-
-  private record Suspensions(int count, long lastNanos) {}
 
   private record Planned(Era era, NextStep.Facts facts, NextStep.Plan plan) {}
 
@@ -65,7 +54,8 @@ final class GoalPursuit {
     this.tracker = tracker;
     this.returning = returning;
     this.begun = now();
-    this.askedAt = begun - LONGEST_DOUBT;
+    this.suspended = Suspension.in(latest.last());
+    this.askedAt = begun - Durations.SELDOM;
     this.restsUntil = begun + Durations.WATCH;
   }
 
@@ -100,22 +90,19 @@ final class GoalPursuit {
   private void countSuspensions() {
     List<NodeId> before = suspended;
     suspended = Suspension.in(latest.last());
-    suspensions.values().removeIf(earlier -> now() - earlier.lastNanos() >= LONGEST_DOUBT);
-    suspended.stream().filter(id -> !before.contains(id)).forEach(id -> suspensions.merge(id,
-        new Suspensions(1, now()), (earlier, one) -> new Suspensions(earlier.count() + 1, now())));
+    suspended.stream().filter(id -> !before.contains(id)).forEach(detector.records()::suspended);
   }
 
   private Condition examine(Member member) {
     NodeId id = member.id();
     boolean lacksVote = member.role().votes() && tracker.isWithoutVote(member);
     boolean caughtUp = !member.role().learns() || returning.isBack(id);
-    boolean flaps = suspended.contains(id) && suspensions.containsKey(id)
-        && suspensions.get(id).count() >= SUSPENSIONS;
+    boolean flaps = suspended.contains(id) && detector.flaps(id);
     if (flaps || now() - begun >= timeout() && detector.failure(id, timeout(), false).isPresent()) {
       if (lacksVote && caughtUp && detector.isAlive(id) && proven(id) == Condition.READY) {
         return Condition.EMPTIED;
       } else if (!lacksVote) {
-        failedAt.put(id, now());
+        detector.records().failedGoal(id);
       }
       return Condition.FAILED;
     } else if (lacksVote || suspended.contains(id) || !detector.isAlive(id)) {
@@ -126,9 +113,7 @@ final class GoalPursuit {
   }
 
   private Condition proven(NodeId id) {
-    long doubt = Math.max(SHORTEST_DOUBT, Math.min(timeout(), LONGEST_DOUBT));
-    return failedAt.containsKey(id) && now() - failedAt.get(id) < doubt
-        ? Condition.UNPROVEN : Condition.READY;
+    return detector.isOnProbation(id, timeout()) ? Condition.UNPROVEN : Condition.READY;
   }
 
   Optional<Due> due() {
@@ -145,8 +130,8 @@ final class GoalPursuit {
   void ended(Due change, ChangeOutcome outcome) {
     if (outcome instanceof ChangeOutcome.Refused refused && due().equals(Optional.of(change))) {
       refusal = Optional.of("the last step was refused: " + refused.reason());
-      restsUntil = now() + SHORTEST_DOUBT / 2;
-      step().orElseThrow().newcomers().forEach(id -> failedAt.put(id, now()));
+      restsUntil = now() + FailureDetector.PROBATION_NANOS / 2;
+      step().orElseThrow().newcomers().forEach(detector.records()::failedGoal);
     } else if (outcome instanceof ChangeOutcome.Active) {
       refusal = Optional.empty();
     }
@@ -165,7 +150,7 @@ final class GoalPursuit {
   }
 
   private long timeout() {
-    return goal.replaceAfter().toNanos();
+    return Periods.of(context.settings()).failureTimeout(goal.replaceAfter().toNanos());
   }
 
   private long now() {

@@ -95,7 +95,7 @@ public final class ActiveConfiguration {
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
-    this.detector = new FailureDetector(context, broadcast);
+    this.detector = FailureDetector.of(context, broadcast);
     this.seenStores = seenStores;
     this.saysWithoutVote = saysWithoutVote;
   }

@@ -2,6 +2,7 @@ package io.synod.reconfig.rules;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.peers.timing.Periods;
 import io.synod.reconfig.ChangeSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,6 @@ public enum Failover {
 
   /** That time in nanoseconds; 0 for never. */
   public long timeoutNanos(Settings settings) {
-    return timeout().map(settings::nanos).orElse(0L);
+    return Periods.of(settings).failureTimeout(timeout().map(settings::nanos).orElse(0L));
   }
 }

@@ -16,6 +16,7 @@ import io.synod.testkit.simulator.VariantMarks;
 import io.synod.testkit.simulator.Variants;
 import io.synod.testkit.simulator.fault.FaultGroups;
 import io.synod.testkit.simulator.host.HostOptions;
+import io.synod.testkit.simulator.node.SeededTiming;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
 import io.synod.testkit.simulator.run.ClusterBuilder;
 import io.synod.testkit.simulator.run.Finalizing;
@@ -62,6 +63,12 @@ public final class Mixture {
     draw(Feature.FINALIZING, stream("finalizing").chance(0.4));
     draw(Feature.GOALS, has(Feature.MEMBER_CHANGES) && stream("goals").nextBoolean());
     draw(Feature.SWAPS, stream("swaps").chance(0.3));
+    draw(Feature.TIMING, stream("timing").chance(0.15));
+  }
+
+  /** Whether it tries the whole ranges of the timing keys, without faults. */
+  private boolean isHealthy() {
+    return has(Feature.TIMING) && !has(Feature.UPGRADE) && stream("healthy").nextInt(3) == 0;
   }
 
   private SeededRandom stream(String purpose) {
@@ -96,6 +103,10 @@ public final class Mixture {
       Variants variants, Flaw flaw, Optional<Consumer<String>> log, Optional<String> traced) {
     Variant variant =
         has(Feature.SWAPS) ? ModuleSwaps.in(variant(variants), seed) : variant(variants);
+    if (has(Feature.TIMING)) {
+      variant = isHealthy() ? SeededTiming.forHealthyRun(variant, stream("keys"))
+          : SeededTiming.forFaults(variant, stream("keys"));
+    }
     boolean changes = has(Feature.MEMBER_CHANGES);
     Simulation run = has(Feature.HOSTS)
         ? HostSimulations.of(new HostOptions(
@@ -112,6 +123,9 @@ public final class Mixture {
 
   /** Under all faults a cluster serves too seldom for its features to meet. So half have fewer. */
   private Set<FaultKind> faults() {
+    if (isHealthy()) {
+      return Set.of();
+    }
     Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
     if (stream("fewer faults").nextBoolean()) {
       kinds.removeIf(kind -> stream(kind.label()).nextInt(3) > 0);

@@ -6,13 +6,13 @@ import io.synod.testkit.oracle.Exemption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SimulationPageTest {
   @Test
-  void theDocumentationExplainsEveryExemption() throws IOException {
-    assertThat(Files.readString(Path.of("../..", "docs", "simulation.md"))).contains(
-        Stream.of(Exemption.values()).map(each -> "| `" + each.label() + "` |").toList());
+  void eachExemptionLinksToALimitThatUsersAreToldOf() throws IOException {
+    String page = Files.readString(Path.of("../..", "docs", "simulation.md"));
+    assertThat(Exemption.values()).allSatisfy(each -> assertThat(page)
+        .containsPattern("\\| `" + each.label() + "` \\|.*\\]\\([a-z-]+\\.md"));
   }
 }

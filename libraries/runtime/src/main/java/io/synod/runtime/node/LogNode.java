@@ -20,12 +20,12 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
-import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.finding.Concerns;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.peers.liveness.PeerRecords;
+import io.synod.peers.timing.Periods;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
@@ -294,7 +294,7 @@ final class LogNode implements NodeKind<Node> {
   /** Only for a single node: a host vouches for its replicas. */
   private void startStandIn(Shutdown shutdown) {
     StandIn standIn = new StandIn(
-        threads.loop(), transport()::sendAside, config.get(OmegaPlugin.HEARTBEAT).toNanos());
+        threads.loop(), transport()::sendAside, Periods.of(config.settings()).heartbeat());
     output().onHeartbeat((to, heartbeat) -> {
       if (Feature.SIDE_CONNECTIONS.isIn(core.replication().level())) {
         standIn.sent(to, heartbeat);

@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
@@ -21,6 +22,7 @@ import io.synod.node.LayerPlugins;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.plugin.PluginHost;
+import io.synod.peers.liveness.LinkWatch;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.StableRegisterPlugin;
@@ -113,6 +115,7 @@ final class Rehearsal implements Clock {
   /** Delivers in the next step, and stores nothing. */
   private final class Wires implements Effects {
     private final PluginHost plugins = new PluginHost();
+    private final LinkWatch links = new LinkWatch();
     private final NodeId self;
 
     Wires(NodeId self) {
@@ -136,6 +139,11 @@ final class Rehearsal implements Clock {
     @Override
     public void afterSync(Runnable then) {
       due.add(then);
+    }
+
+    @Override
+    public Links links() {
+      return links;
     }
 
     @Override

@@ -9,8 +9,8 @@ import io.synod.api.message.ElectionMessage.RequestLease;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.election.omega.OmegaPlugin;
 import io.synod.peers.timing.ClockDrift;
+import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +76,7 @@ final class LeaseElection implements WeakLeaderElection {
     candidates.start(epoch);
     tick();
     Schedule.RENEW_LEASE.repeat(
-        context.timers(), context.settings().nanos(OmegaPlugin.HEARTBEAT), this::tick);
+        context.timers(), Periods.of(context.settings()).heartbeat(), this::tick);
   }
 
   private void tick() {

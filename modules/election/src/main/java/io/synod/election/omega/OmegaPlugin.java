@@ -8,6 +8,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +58,7 @@ import java.util.function.Function;
  */
 public final class OmegaPlugin implements Plugins.Election {
   /** The time between two heartbeats. */
-  public static final Setting<Duration> HEARTBEAT = Setting.duration("synod.election.heartbeat",
-      Duration.ofNanos(Durations.HEARTBEAT), Duration.ofMillis(1), Duration.ofSeconds(10),
-      "time between two heartbeats of a node");
+  public static final Setting<Duration> HEARTBEAT = Periods.HEARTBEAT;
 
   /** The first timeout. */
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.election.timeout",
@@ -111,7 +110,7 @@ public final class OmegaPlugin implements Plugins.Election {
   public static WeakLeaderElection besideAnother(
       NodeContext context, Function<Configuration, LeaderSupport> support) {
     Settings settings = context.settings();
-    long heartbeat = settings.nanos(HEARTBEAT);
+    long heartbeat = Periods.of(settings).heartbeat();
     long timeout = Math.max(settings.nanos(TIMEOUT), 3 * heartbeat);
     return new OmegaElection(context, new OmegaTimeouts(heartbeat, timeout,
         Math.max(settings.nanos(TIMEOUT_MAX), timeout), settings.nanos(TIMEOUT_DECAY),

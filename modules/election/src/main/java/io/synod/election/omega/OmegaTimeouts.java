@@ -3,6 +3,7 @@ package io.synod.election.omega;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,7 @@ record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOp
   /** Timeouts that become longer up to a maximum, and shorter again. */
   static OmegaTimeouts bounded(Settings settings, OmegaOptions options) {
     return new OmegaTimeouts(
-        settings.nanos(OmegaPlugin.HEARTBEAT), settings.nanos(OmegaPlugin.TIMEOUT),
+        Periods.of(settings).heartbeat(), settings.nanos(OmegaPlugin.TIMEOUT),
         settings.nanos(OmegaPlugin.TIMEOUT_MAX), settings.nanos(OmegaPlugin.TIMEOUT_DECAY),
         options);
   }
@@ -37,7 +38,7 @@ record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOp
    */
   static OmegaTimeouts growing(Settings settings, OmegaOptions options) {
     return new OmegaTimeouts(
-        settings.nanos(OmegaPlugin.HEARTBEAT), settings.nanos(OmegaPlugin.TIMEOUT),
+        Periods.of(settings).heartbeat(), settings.nanos(OmegaPlugin.TIMEOUT),
         Long.MAX_VALUE / 2, Long.MAX_VALUE, options);
   }
 
@@ -46,7 +47,7 @@ record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOp
       OmegaOptions options) {
     long nanos = settings.nanos(timeout);
     return new OmegaTimeouts(
-        settings.nanos(OmegaPlugin.HEARTBEAT), nanos, nanos, Long.MAX_VALUE, options);
+        Periods.of(settings).heartbeat(), nanos, nanos, Long.MAX_VALUE, options);
   }
 
   /** Errors in these settings: heartbeats would be too rare for that timeout. */

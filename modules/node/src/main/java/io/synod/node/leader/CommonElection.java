@@ -1,6 +1,7 @@
 package io.synod.node.leader;
 
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
@@ -15,6 +16,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
 import java.util.Map;
@@ -38,7 +40,7 @@ public final class CommonElection implements WeakLeaderElection {
   /** For this time only the current leader is a candidate, so that it usually stays. */
   private static final long HEAD_START_NANOS = 4 * Durations.HEARTBEAT;
   /** How long a member's word that elections differ counts, unless it is withdrawn. */
-  private static final long WORD_NANOS = 3 * Schedule.WATCH_NODE.nanos();
+  private static final long WORD_NANOS = 3 * Periods.LONGEST_HEARTBEAT;
   /**
    * After the leader has left the common election, no word counts for this time. Each entry asks
    * all members, so words and withdrawals that alternate would multiply the messages.
@@ -226,6 +228,8 @@ public final class CommonElection implements WeakLeaderElection {
 
   /** One use of the common election. An election cannot be stopped, so its timers end here. */
   private final class Run implements Effects, TimerKind.Aware {
+    /** A table of its own: no host vouches for peers in this election. */
+    private final LinkWatch links = new LinkWatch();
     private final WeakLeaderElection election = factory.apply(new NodeContext(
         context.self(), context.incarnation(), context.initialConfiguration(), this,
         context.clock(), this, context.random(),
@@ -260,6 +264,11 @@ public final class CommonElection implements WeakLeaderElection {
           task.run();
         }
       });
+    }
+
+    @Override
+    public Links links() {
+      return links;
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.synod.node.peers;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
+import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.peers.timing.Periods;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +32,8 @@ public interface PeerNetwork {
   }
 
   /** The same without the pauses of a transport: each report of progress may open a connection. */
-  static Duration timeToBeCalledBy(Duration progressInterval) {
-    return progressInterval.multipliedBy(2);
+  static Duration timeToBeCalledBy(Settings settings) {
+    return Duration.ofNanos(2 * Periods.of(settings).report());
   }
 
   /** Called every second: whether to accept messages of unknown nodes. */

@@ -42,13 +42,12 @@ public record Peers(
     Optional<String> whyStranger(NodeId id);
   }
 
-  public static Peers of(ProtocolStack layers, PeerNetwork network, OwnSpace space,
-      PassiveAcceptors passives, Questions node) {
+  public static Peers of(ProtocolStack layers, FailureDetector detector, PeerNetwork network,
+      OwnSpace space, PassiveAcceptors passives, Questions node) {
     Notices notices = new Notices(
         layers.context(), node::notice, layers.configurations()::activeConfiguration);
     NodeContext context = layers.context();
     ConfigurationSource configurations = layers.configurations();
-    FailureDetector detector = new FailureDetector(context, layers.broadcast());
     PeerAddresses addresses = new PeerAddresses(context, configurations, network, detector);
     ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
         layers.broadcast(), node::seenStores, notices::withoutVote, addresses::reach, passives);

@@ -6,6 +6,7 @@ import io.synod.api.effect.PluginRecords;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.format.Formats;
 import io.synod.api.message.PluginMessage;
+import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
@@ -19,9 +20,12 @@ public final class PluginHost implements PluginServices {
   private final PluginMailbox mailbox = new PluginMailbox();
   private final PluginStore store = new PluginStore();
 
-  /** The host in these effects. If they have none, a new one, which only keeps old records. */
+  /** The host in the effects of a node, which must have one. */
   public static PluginHost of(NodeContext context) {
-    return context.effects().plugins() instanceof PluginHost host ? host : new PluginHost();
+    if (context.effects().plugins() instanceof PluginHost host) {
+      return host;
+    }
+    throw Invariant.broken("%s of %s has no host for plugins", context.effects(), context.self());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,14 +45,10 @@ public final class FailureDetector {
 
   /** Shorter than the interval of reports, so that two nodes do not answer each other forever. */
   private static final long ANSWER_NANOS = Durations.REPORT / 2;
-  /** One heartbeat may be lost, and the next one late. Shorter than the time-out of elections. */
-  private static final long TALKING_NANOS = 2 * Durations.HEARTBEAT + 4 * Durations.ROUND_TRIP;
-  /** Just below that time-out: a busy machine has such pauses before it has longer ones. */
-  private static final long DROPOUT_NANOS = 5 * Durations.HEARTBEAT;
   /** A member that has not reported for this time is asked: its interval may be longer. */
   private static final long ASK_NANOS = 3 * ROLL_CALL_NANOS;
-  /** Several reports, so that a busy machine or a slow link does not count as a failure. */
-  private static final long FRESH_NANOS = 10 * Durations.REPORT;
+  /** One report may be lost and the next one late, whatever their interval is. */
+  private static final long FRESH_NANOS = 5 * Periods.LONGEST_REPORT / 2;
   /** Two seconds. A process also needs that long after its start to connect and load its code. */
   private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
   /** A busy replica in a host reports news only once in a round. */
@@ -64,6 +61,11 @@ public final class FailureDetector {
   private static final int FOUNDING_TIMEOUTS = 10;
   /** Nothing shows that a member would vote again. It gets another try after this many. */
   private static final int RETRY_TIMEOUTS = 30;
+  /** A member flaps if it is suspended so often, each time within this time of the last. */
+  private static final int FLAPS = 3;
+  static final long FLAP_NANOS = Durations.SELDOM;
+  /** A node that has failed a goal gets no new place for at least this time. */
+  public static final long PROBATION_NANOS = Durations.PATIENCE / 2;
 
   private final NodeId self;
   private final PeerRecords records;
@@ -72,9 +74,12 @@ public final class FailureDetector {
   /** Why a member is to be suspended. */
   public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE }
 
-  /** The broadcast is asked for the age of reports, because a plugin may have its own kind. */
-  public FailureDetector(NodeContext context, TotalOrderBroadcast broadcast) {
-    this(context, PeerRecords.of(context), peer -> broadcast.sinceLastHeard(peer));
+  /**
+   * The one detector of that node. It asks the broadcast for the age of reports, because a plugin
+   * may have its own kind. The node passes it on to all parts that have no stable constructor.
+   */
+  public static FailureDetector of(NodeContext context, TotalOrderBroadcast broadcast) {
+    return LinkWatch.of(context).detector(context, peer -> broadcast.sinceLastHeard(peer));
   }
 
   FailureDetector(
@@ -101,9 +106,9 @@ public final class FailureDetector {
     return !hears(peer) && records.uptime() >= SILENT_NANOS;
   }
 
-  /** Whether its heartbeats arrive right now. */
+  /** Whether its heartbeats arrive right now. One may be lost, and the next one late. */
   public boolean isTalking(NodeId peer) {
-    return heardWithin(peer, TALKING_NANOS) && !isDown(peer);
+    return heardWithin(peer, 2 * records.usualPause() + 4 * Durations.ROUND_TRIP) && !isDown(peer);
   }
 
   /** Whether a message to it now would be an answer. */
@@ -222,9 +227,24 @@ public final class FailureDetector {
         && facts.alarms().dropout().age() >= DOUBT_NANOS;
   }
 
-  /** Whether a message that arrives now ends a dropout. Pauses are normal just after a start. */
-  static boolean hasPaused(PeerFacts facts) {
-    return facts.message().age() >= DROPOUT_NANOS && facts.alarms().started().age() >= SILENT_NANOS;
+  /**
+   * Whether a message that arrives now ends a dropout: a busy machine has such pauses before it has
+   * longer ones. They are normal just after a start.
+   */
+  static boolean hasPaused(PeerFacts facts, long usualPause) {
+    return facts.message().age() >= usualPause + 4 * Durations.HEARTBEAT
+        && facts.alarms().started().age() >= SILENT_NANOS;
+  }
+
+  /** Whether it is suspended again and again. */
+  public boolean flaps(NodeId member) {
+    return records.about(member).lapses().recentSuspensions() >= FLAPS;
+  }
+
+  /** Whether it has failed too recently to get a place under a goal with that time-out. */
+  public boolean isOnProbation(NodeId node, long timeout) {
+    return records.about(node).lapses().failed().age()
+        < Math.max(PROBATION_NANOS, Math.min(timeout, FLAP_NANOS));
   }
 
   /** Whether it has reported since the last roll call. */

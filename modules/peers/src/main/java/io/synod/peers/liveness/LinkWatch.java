@@ -1,6 +1,5 @@
 package io.synod.peers.liveness;
 
-import io.synod.api.effect.Clock;
 import io.synod.api.effect.Links;
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
@@ -12,11 +11,13 @@ import io.synod.api.message.LinkMessage.Echo;
 import io.synod.api.message.LinkMessage.Probe;
 import io.synod.api.message.LinkMessage.Receiving;
 import io.synod.api.message.Message;
+import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.liveness.PeerFacts.Link;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * Tells a slow link from a lost message. A link is <em>busy</em> while either side receives parts
@@ -37,14 +38,22 @@ public final class LinkWatch implements Links {
 
   /** Null until the first part of the node asks for them. */
   private PeerRecords records;
-  /** Null before the start. */
+  /** Null until the node asks for it. */
   private FailureDetector detector;
   /** Null before the start. */
   private NodeContext context;
   /** Null before the start. */
   private Formats formats;
 
-  /** The watch in these effects. If they have none, a new one, which no layer asks. */
+  /** The watch of a node, which must have one: its parts would otherwise not share their facts. */
+  public static LinkWatch ofNode(NodeContext context) {
+    if (context.effects().links() instanceof LinkWatch watch) {
+      return watch;
+    }
+    throw Invariant.broken("%s of %s has no table of peers", context.effects(), context.self());
+  }
+
+  /** For a layer. A plugin may wrap its effects and not forward the watch; it gets a new one. */
   public static LinkWatch of(NodeContext context) {
     return context.effects().links() instanceof LinkWatch watch ? watch : new LinkWatch();
   }
@@ -52,8 +61,7 @@ public final class LinkWatch implements Links {
   /** The effects of a node exist before the node, so the watch gets these only now. */
   public void start(NodeContext node, Formats ofNode) {
     context = node;
-    PeerRecords table = records(node.clock());
-    detector = new FailureDetector(node, table, table::sinceReport);
+    detector(node, records(node)::sinceReport); // a node without a broadcast has none yet
     formats = ofNode;
   }
 
@@ -66,9 +74,16 @@ public final class LinkWatch implements Links {
     return context != null && formats.peerReads(peer, Feature.CHAIN);
   }
 
-  PeerRecords records(Clock clock) {
+  FailureDetector detector(NodeContext node, Function<NodeId, OptionalLong> sinceReport) {
+    if (detector == null) {
+      detector = new FailureDetector(node, records(node), sinceReport);
+    }
+    return detector;
+  }
+
+  PeerRecords records(NodeContext node) {
     if (records == null) {
-      records = new PeerRecords(clock);
+      records = new PeerRecords(node);
     }
     return records;
   }

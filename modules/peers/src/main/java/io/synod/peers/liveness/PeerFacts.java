@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 record PeerFacts(
     Moment message, Moment.With<NodeProgress> report, Moment.With<InstanceId> vote,
     Moment.With<InstanceId> owed, Moment.With<Streak> fitness, Alarms alarms,
-    Attendance attendance, Link link) {
+    Attendance attendance, Lapses lapses, Link link) {
   /** Reports without a gap: the number of the last, and the time from the first to the last. */
   record Streak(long number, long nanos) {}
 
@@ -54,6 +54,18 @@ record PeerFacts(
   }
 
   /**
+   * What this node has seen as the leader of a cluster with a goal.
+   *
+   * @param suspended its last suspension, with the number of those in a row
+   * @param failed when it last counted as failed, or a step for it was refused
+   */
+  record Lapses(Moment.With<Integer> suspended, Moment failed) {
+    int recentSuspensions() {
+      return suspended.age() < FailureDetector.FLAP_NANOS ? suspended.value().orElseThrow() : 0;
+    }
+  }
+
+  /**
    * The large messages on the link, for {@link LinkWatch}.
    *
    * @param arriving a part of a message of the peer has arrived
@@ -71,6 +83,7 @@ record PeerFacts(
             new Moment(real), new Moment(real)),
         new Attendance(new Moment(running), new Spell(running), new Spell(running),
             new Spell(running), new Moment(running)),
+        new Lapses(new Moment.With<>(real), new Moment(real)),
         new Link(new Moment(real), new Moment(real), new Moment(real), new Moment(real),
             new Moment(real)));
   }

@@ -8,6 +8,8 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.function.Predicate;
  */
 public final class PeerRecords {
   private final Clock clock;
+  private final long usualPause;
   private final long startedAt;
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
@@ -32,15 +35,16 @@ public final class PeerRecords {
   private long runningNanos;
   private long countedAt;
 
-  PeerRecords(Clock clock) {
-    this.clock = clock;
+  PeerRecords(NodeContext context) {
+    this.clock = context.clock();
+    this.usualPause = Math.max(Durations.HEARTBEAT, Periods.of(context.settings()).pause());
     this.startedAt = clock.nanos();
     this.countedAt = startedAt;
   }
 
   /** The table of that node. Keep it: effects without a {@link LinkWatch} get a new one. */
   public static PeerRecords of(NodeContext context) {
-    return LinkWatch.of(context).records(context.clock());
+    return LinkWatch.of(context).records(context);
   }
 
   PeerFacts about(NodeId peer) {
@@ -54,6 +58,11 @@ public final class PeerRecords {
 
   Collection<PeerFacts> all() {
     return table.values();
+  }
+
+  /** Between two messages of a healthy peer. Quicker heartbeats make no machine more punctual. */
+  long usualPause() {
+    return usualPause;
   }
 
   long uptime() {
@@ -93,7 +102,7 @@ public final class PeerRecords {
     } else if (alarms.refused().hasHappened()) {
       alarms.wronglyRefused().mark();
       alarms.dropout().mark();
-    } else if (FailureDetector.hasPaused(facts)) {
+    } else if (FailureDetector.hasPaused(facts, usualPause)) {
       alarms.dropout().mark();
     }
     alarms.refused().forget();
@@ -198,6 +207,17 @@ public final class PeerRecords {
   /** That member counts as failed, although it reports. */
   public void failedToVote(NodeId member) {
     about(member).attendance().failedToVote().mark();
+  }
+
+  /** An era has taken the vote of that member. */
+  public void suspended(NodeId member) {
+    PeerFacts.Lapses lapses = about(member).lapses();
+    lapses.suspended().mark(lapses.recentSuspensions() + 1);
+  }
+
+  /** That node cannot fill a place of the goal now. */
+  public void failedGoal(NodeId node) {
+    about(node).lapses().failed().mark();
   }
 
   /** This node has the log up to there, and that peer has not. An earlier debt stays. */

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The base durations, in nanoseconds. Another duration is written in terms of what it waits for: a
  * time-out after three missed reports is three times their period, so it follows that period.
  *
- * <p>Where a key overrides a value, this is its default. Durations that are derived from it do not
- * follow the key.
+ * <p>Where a key overrides a value, this is its default. {@link Periods} has the values in use, and
+ * keeps them within what the derived durations can bear.
  */
 public final class Durations {
   /** Between two heartbeats, and between two checks of deadlines. */

@@ -97,12 +97,12 @@ public final class CommandSkipper {
 
   public CommandSkipper(
       NodeContext context, TotalOrderBroadcast broadcast, Applier applier,
-      LeaderForwarder forwarder, Supplier<Collection<NodeId>> members) {
+      LeaderForwarder forwarder, Supplier<Collection<NodeId>> members, FailureDetector detector) {
     this.context = context;
     this.asking = Schedule.AGREE_ON_SKIP.asLongAs(
         () -> !requests.isEmpty(), context.timers(), this::ask);
     this.broadcast = broadcast;
-    this.detector = new FailureDetector(context, broadcast);
+    this.detector = detector;
     this.applier = applier;
     this.forwarder = forwarder;
     this.members = members;

@@ -18,6 +18,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
@@ -55,7 +56,7 @@ class CommandSkipperTest {
       var context = harness.context(Settings.DEFAULTS.with(ReplicationSettings.SKIP, skip));
       skipper = new CommandSkipper(
           context, broadcast, applier, new LeaderForwarder(context, broadcast),
-          () -> List.of(N1, N2, N3));
+          () -> List.of(N1, N2, N3), FailureDetector.of(context, broadcast));
     }
 
     Replica reads(Value... log) {

@@ -11,6 +11,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
@@ -33,7 +34,8 @@ class MachineNotesTest {
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final Roll machine = new Roll();
   private final Replica replica = new Replica(context, broadcast, machine, () -> 0,
-      () -> List.of(NodeId.of("n2")), Formats.ofPeers((peer, feature) -> false));
+      () -> List.of(NodeId.of("n2")), Formats.ofPeers((peer, feature) -> false),
+      FailureDetector.of(context, broadcast));
 
   /** Keeps the names of the replicas. */
   private static final class Roll implements StateMachine {

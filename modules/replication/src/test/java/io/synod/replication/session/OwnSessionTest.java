@@ -13,6 +13,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
@@ -41,7 +42,8 @@ class OwnSessionTest {
   private final NodeContext context =
       harness.context(Settings.DEFAULTS.with(ReplicationSettings.MAX_WAITING, 2));
   private final Replica replica = new Replica(context, broadcast, new ListMachine(), () -> 0,
-      List::of, Formats.ofPeers((peer, feature) -> false));
+      List::of, Formats.ofPeers((peer, feature) -> false),
+      FailureDetector.of(context, broadcast));
   private final List<Class<?>> outcomes = new ArrayList<>();
 
   @BeforeEach
@@ -186,7 +188,8 @@ class OwnSessionTest {
   /** Restores the snapshot of another replica that has applied this log. */
   private void install(Value... log) throws IOException {
     Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(), () -> 0, List::of,
-        Formats.ofPeers((peer, feature) -> false));
+        Formats.ofPeers((peer, feature) -> false),
+        FailureDetector.of(context, broadcast));
     other.start();
     LogDigests digests = new LogDigests();
     for (Value value : log) {

@@ -2,6 +2,8 @@ package io.synod.testkit.fake;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
+import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Timers;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
@@ -13,6 +15,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
+import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.retransmission.Retransmission;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,6 +39,8 @@ public final class LayerHarness implements Effects, Timers, Clock {
   private final List<Runnable> whenDurable = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Due> due = new ArrayList<>();
+  private final LinkWatch links = new LinkWatch();
+  private PluginServices plugins = PluginServices.UNAVAILABLE;
   private int dropped;
   private boolean hangs;
   private final Random random;
@@ -201,6 +206,21 @@ public final class LayerHarness implements Effects, Timers, Clock {
     if (!hangs) {
       whenDurable.add(then);
     }
+  }
+
+  @Override
+  public Links links() {
+    return links;
+  }
+
+  /** A whole node needs them. */
+  public void offer(PluginServices services) {
+    plugins = services;
+  }
+
+  @Override
+  public PluginServices plugins() {
+    return plugins;
   }
 
   @Override

@@ -25,7 +25,7 @@ public enum Aspect {
       case "AcceptedChangeWorks", "BoundedTraffic", "ChangeEnds", "EventuallyOneLeader", "Liveness",
           "ManualWorks", "ProgressWithQuorum", "ProgressWithinTolerance", "ReadyServes",
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",
-          "ToleratesWhatItSays", "WritesAfterRest" -> PROGRESS;
+          "NoFalseAlarm", "ToleratesWhatItSays", "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;
     };
   }

@@ -1,6 +1,8 @@
 package io.synod.testkit.oracle;
 
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.Settings;
+import io.synod.peers.timing.Periods;
 import io.synod.testkit.oracle.ballot.BallotOfOneRun;
 import io.synod.testkit.oracle.ballot.ChosenOnce;
 import io.synod.testkit.oracle.ballot.DecidedBelowFromPhase1c;
@@ -61,8 +63,8 @@ public final class Oracles {
    *
    * @param initialQuorums the quorums of the first era
    */
-  public static List<Observer> all(
-      ViolationReporter reporter, BallotHistory ledger, QuorumSystem initialQuorums) {
+  public static List<Observer> all(ViolationReporter reporter, BallotHistory ledger,
+      QuorumSystem initialQuorums, Settings settings) {
     List<Observer> all = new ArrayList<>();
     addPcon(all, reporter, ledger);
     addEras(all, reporter, new ConfigurationHistory(ledger, Reconfigurations.inLog()));
@@ -70,6 +72,7 @@ public final class Oracles {
     all.add(new DecidedIsChosen(reporter, ledger));
     addLayers(all, reporter, ledger, LeaderQuorums.readsMeet(initialQuorums));
     addClients(all, reporter);
+    all.add(new QuietWhenIdle(reporter, Periods.of(settings)));
     return List.copyOf(all);
   }
 
@@ -123,7 +126,6 @@ public final class Oracles {
     all.add(new EventuallyOneLeader(reporter, leaders));
     all.add(new StableWhileHealthy(reporter, leaders));
     all.add(new OneLeaseholder(reporter));
-    all.add(new QuietWhenIdle(reporter));
     all.add(new TotalOrder(reporter));
   }
 

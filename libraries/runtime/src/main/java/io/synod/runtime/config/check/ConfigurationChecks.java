@@ -12,7 +12,9 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.broadcast.BroadcastSettings;
+import io.synod.peers.timing.Periods;
 import io.synod.quorum.MajorityPlugin;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterReconfigPlugin;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
@@ -65,6 +67,8 @@ public final class ConfigurationChecks {
     checkStorage();
     checkFrame();
     checkLease();
+    warnings.addAll(Periods.warnings(settings,
+        List.of(ChangeSettings.CHEAP_FAILURE_TIMEOUT, ChangeSettings.MASTER_FAILURE_TIMEOUT)));
     ReplicationSettings.validateSkip(settings).ifPresent(errors::add);
     checkMaster();
     if (settings.get(ReplicationSettings.MAX_COMMAND)

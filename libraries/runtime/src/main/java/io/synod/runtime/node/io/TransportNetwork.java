@@ -6,7 +6,6 @@ import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
-import io.synod.broadcast.BroadcastSettings;
 import io.synod.codec.ClusterLabel;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.runtime.config.NodeConfig;
@@ -69,7 +68,7 @@ public final class TransportNetwork implements PeerNetwork {
   @Override
   public Duration timeToBeCalled() {
     return hosted ? Duration.ZERO : longestPause(config)
-        .plus(PeerNetwork.timeToBeCalledBy(config.get(BroadcastSettings.PROGRESS)));
+        .plus(PeerNetwork.timeToBeCalledBy(config.settings()));
   }
 
   /** How long the transport may wait before it calls a lost peer again. */

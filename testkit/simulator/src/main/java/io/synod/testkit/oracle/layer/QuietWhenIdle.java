@@ -4,6 +4,8 @@ import io.synod.api.message.Message;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Periods;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Oracle;
 import io.synod.testkit.oracle.ViolationReporter;
@@ -20,11 +22,13 @@ public final class QuietWhenIdle extends Oracle {
   static final int MAX = 400;
 
   private final Map<NodeId, Map<NodeId, Integer>> sent = new TreeMap<>();
+  private final long max;
   private boolean idle;
 
-  /** Reports to {@code reporter}. */
-  public QuietWhenIdle(ViolationReporter reporter) {
+  /** Reports to {@code reporter}. Timers that run more often than by default may send more. */
+  public QuietWhenIdle(ViolationReporter reporter, Periods periods) {
     super(reporter);
+    this.max = Math.max(MAX, MAX * Durations.HEARTBEAT / periods.pause());
   }
 
   @Override
@@ -44,7 +48,7 @@ public final class QuietWhenIdle extends Oracle {
     }
     int now = sent.computeIfAbsent(from.node(), node -> new TreeMap<>())
         .merge(to, 1, Integer::sum);
-    if (now == MAX + 1) {
+    if (now == max + 1) {
       violated(
           "there are no faults and no pending requests",
           from + " has sent " + now + " messages to " + to + " since, the last one " + message);

@@ -100,7 +100,7 @@ final class SimulatedGroup implements ViolationReporter {
       ledger.onChosen(recorder);
     });
     first.founders().forEach(copy -> everyCopy.put(copy.id(), copy));
-    all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
+    all.addAll(Oracles.all(this, ledger, variant.quorums(initial), variant.settings()));
     boolean alone = VariantTraits.of(variant).mayLeadAlone() || world.run.changesVariant();
     if (alone) {
       all.add(new ClocksSetWhileRunning(clocks::get));

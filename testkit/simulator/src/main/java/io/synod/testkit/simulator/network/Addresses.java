@@ -3,7 +3,6 @@ package io.synod.testkit.simulator.network;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.broadcast.BroadcastSettings;
 import io.synod.node.peers.PeerNetwork;
 import java.time.Duration;
 import java.util.HashMap;
@@ -65,7 +64,7 @@ public final class Addresses {
 
   /** Empty nodes that start from now on listen before they found a cluster, as real ones do. */
   public void listenBeforeFounding(Settings settings) {
-    timeToBeCalled = PeerNetwork.timeToBeCalledBy(settings.get(BroadcastSettings.PROGRESS));
+    timeToBeCalled = PeerNetwork.timeToBeCalledBy(settings);
   }
 
   public Duration timeToBeCalled() {

@@ -53,6 +53,7 @@ import io.synod.testkit.simulator.node.ClusterSpec;
 import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.node.Findings;
 import io.synod.testkit.simulator.node.SeededSettings;
+import io.synod.testkit.simulator.node.SeededTiming;
 import io.synod.testkit.simulator.node.SimulatedMaster;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.node.SwapsUsed;
@@ -260,7 +261,7 @@ public final class NodeCluster implements Subject {
     if (VariantTraits.of(variant).hasAuxiliaries() && !VariantTraits.of(variant).hasWitnesses()) {
       all.add(new AuxiliaryStaysSmall(findings, eras, simulator::now));
     }
-    all.addAll(Oracles.all(findings, ledger, initialQuorums));
+    all.addAll(Oracles.all(findings, ledger, initialQuorums, variant.settings()));
     all.add(deadlines);
     options.onDisk().ifPresent(any -> all.add(new FilesUsed(findings)));
     all.add(new ChainUsed(findings));
@@ -374,6 +375,8 @@ public final class NodeCluster implements Subject {
         && simulator.stream("quorum phase").nextBoolean();
     List<Phase> all = new ArrayList<>(List.of(finalizing.completion(),
         Phase.when(options.goals(), goals::awaitRest),
+        Phase.when(SeededTiming.isIn(variant) && faults.on().isEmpty(),
+            new HealthyPhase(parts, reconfigurer::members)::watch),
         Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
         Phase.when(lasting.filter(phase -> !beginsAtOnce(phase)).isPresent(),
             () -> lasting.orElseThrow().run()),

@@ -9,13 +9,15 @@ import static io.synod.testkit.oracle.Recorded.at;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
+import io.synod.peers.timing.Periods;
 import io.synod.testkit.oracle.Recorded;
 import org.junit.jupiter.api.Test;
 
 /** Endless messages in an idle cluster are found. */
 class QuietWhenIdleTest {
   private final Recorded findings = new Recorded();
-  private final QuietWhenIdle oracle = new QuietWhenIdle(findings);
+  private final QuietWhenIdle oracle = new QuietWhenIdle(findings, Periods.of(Settings.DEFAULTS));
 
   private void sent(NodeId to, int times) {
     for (int i = 0; i < times; i++) {
