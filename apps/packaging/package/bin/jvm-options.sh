@@ -30,11 +30,7 @@ options=(
 export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-4}
 
 # The JVM does not start with two collectors.
-collector=
-if [[ $user_options =~ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC ]]; then
-  collector=${BASH_REMATCH[1]}
-fi
-if [[ -z $collector && ${1:-} != bench ]]; then
+if [[ ! $user_options =~ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC && ${1:-} != bench ]]; then
   # On two cores it copies the retained log far cheaper than G1 does. 'bench' measures what applications get.
   options+=(-XX:+UseParallelGC)
 fi

@@ -113,7 +113,6 @@ class InstallationPageTest extends PageTest {
         "run --timeout 600 --env 'SYNOD_*' $1 &", "build", "build --network none --quiet",
         "registry.example.com", "--tls-verify=false 127.0.0.1:5000"))).contains("ready node=n1");
     assertThat(shell.run("redis-cli -p 6371 set greeting hello")).contains("OK");
-    assertThat(shell.run("podman exec --latest ls /opt/synod/cache")).contains(".jsa.complete");
     assertThat(directory.resolve("target/synod.tar")).isNotEmptyFile();
   }
 }

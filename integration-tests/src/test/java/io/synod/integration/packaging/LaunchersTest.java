@@ -67,9 +67,9 @@ class LaunchersTest {
   }
 
   @Test
-  void aServerOfAPackageStoresNoClassesIfTheUserForbidsSharing() throws Exception {
+  void theCacheOfAnEarlierReleaseChangesNoFlag() throws Exception {
     Files.createDirectory(directory.resolve("cache"));
-    assertThat(flags("bin/synod", "SYNOD_JAVA_OPTS", "-Xshare:off"))
-        .doesNotContain("ArchiveClassesAtExit");
+    assertThat(flags("bin/synod", "SYNOD_CACHE", "cache"))
+        .isEqualTo(flags("./synod", "SYNOD_CACHE", "cache"));
   }
 }

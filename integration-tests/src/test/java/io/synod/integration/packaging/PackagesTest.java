@@ -77,7 +77,6 @@ class PackagesTest {
   @Test
   void theArchiveKeepsItsStateOnDiskOrSaysWhatIsMissing() throws Exception {
     Path home = unpack("disk");
-    Files.delete(home.resolve("cache")); // writing the class data takes longer than this test
     run("mv disk/lib/rocksdbjni-* .");
     for (String command : List.of("check-config", "server -D synod.kv.shards=2 --config")) {
       assertThat(run("cd disk; ! SYNOD_KV_STATE=disk bin/synod " + command + " conf/* 2>&1"))

@@ -11,11 +11,8 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.NodeStarter;
 import io.synod.security.PlainText;
-import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import io.synod.typed.rocksdb.RocksStore;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,8 +31,6 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: synod server --config examples/cluster/n1.properties"
       + " -D synod.resp.listen=127.0.0.1:6379"})
 public final class ServerCommand implements Callable<Integer> {
-  private static final SafeLog LOG = SafeLog.of(ServerCommand.class);
-
   @Option(names = "--config", required = true, paramLabel = "FILE",
       description = "the node's configuration file (.properties, .yaml, .yml or .json)")
   private Path config;
@@ -89,28 +84,12 @@ public final class ServerCommand implements Callable<Integer> {
       }, "synod-stop");
       Runtime.getRuntime().addShutdownHook(hook);
       System.out.println(server.readyLine());
-      classesAreComplete();
       int code = waitFor(server);
       if (signalled.get()) {
         hook.join();
       }
       Runtime.getRuntime().removeShutdownHook(hook);
       return code;
-    }
-  }
-
-  /**
-   * If the JVM will store its classes at the end ({@code bin/synod} of the packages), tells that
-   * this start has loaded all that a server needs.
-   */
-  private static void classesAreComplete() {
-    String archive = System.getProperty("synod.classes");
-    if (archive != null) {
-      try {
-        Files.write(Path.of(archive + ".complete"), new byte[0]);
-      } catch (IOException e) {
-        LOG.warn("later starts of this node will not be faster", e);
-      }
     }
   }
 
