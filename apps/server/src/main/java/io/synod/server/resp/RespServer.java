@@ -4,6 +4,8 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -21,6 +23,7 @@ import io.synod.api.node.ProcessCounts;
 import io.synod.api.node.Traffic;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.files.Descriptors;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.security.SafeLog;
@@ -29,6 +32,8 @@ import io.synod.server.ServerSettings;
 import io.synod.server.kv.Reply;
 import io.synod.server.shards.ShardKeeper;
 import io.synod.server.shards.Shards;
+import io.synod.transport.pipeline.AcceptPace;
+import io.synod.transport.pipeline.Lobby;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -39,7 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -56,6 +60,7 @@ public final class RespServer implements AutoCloseable {
   private static final int HIGH_WATER = 256 << 10;
   private static final long MAX_WAITED_NANOS = 1_000_000_000;
   private static final int BACKLOG = 1024;
+  private static final int MAX_REFUSED = 16;
   private static final int DRAIN_SECONDS = 3;
   /** Less than a node itself accepts, so that it still takes commands that delete data. */
   private static final double HEAP_PART = 0.8;
@@ -69,7 +74,10 @@ public final class RespServer implements AutoCloseable {
   /** The connections of each event loop; only this loop uses its set. */
   private final Map<EventExecutor, Set<RespConnection>> connections = new LinkedHashMap<>();
   private final Map<EventExecutor, SharedWrites> writes = new LinkedHashMap<>();
-  private final AtomicInteger open = new AtomicInteger();
+  private final Descriptors.Quota open;
+
+  /** With TLS, a client can read why it is refused only after a handshake. */
+  private final Lobby refused = new Lobby(MAX_REFUSED);
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
   private final PortSecurity security;
@@ -93,9 +101,10 @@ public final class RespServer implements AutoCloseable {
   private RespServer(
       Keyspace keyspace, PortSecurity security, Settings settings, NodeResources process) {
     this.traffic = ProcessCounts.of(process).insteadOfLocalCalls(ProcessCounts.Via.REDIS);
-    traffic.connectionsFrom(open::get);
     this.keyspace = keyspace;
     this.config = RespConfig.of(settings);
+    this.open = Descriptors.ofProcess().quota(config.maxConnections());
+    traffic.connectionsFrom(open::taken);
     this.memory = new PortMemory(config.maxMemory());
     this.security = security;
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
@@ -136,6 +145,7 @@ public final class RespServer implements AutoCloseable {
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
             new WriteBufferWaterMark(LOW_WATER, HIGH_WATER))
+        .handler(new AcceptPace())
         .childHandler(new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel channel) {
@@ -146,12 +156,8 @@ public final class RespServer implements AutoCloseable {
 
   private void accept(Channel channel) {
     security.secure(channel);
-    if (open.incrementAndGet() > config.maxConnections()) {
-      open.decrementAndGet();
-      traffic.count(Traffic.Answer.OVERLOADED);
-      channel.writeAndFlush(Unpooled.wrappedBuffer(
-              Reply.error("ERR max number of clients reached (synod.resp.max-connections)")))
-          .addListener(ChannelFutureListener.CLOSE);
+    if (!open.take()) {
+      refuse(channel);
       return;
     }
     RespConnection connection = new RespConnection(this, writes.get(channel.eventLoop()));
@@ -159,9 +165,23 @@ public final class RespServer implements AutoCloseable {
     channel.closeFuture().addListener(
         closed -> {
           connections.get(channel.eventLoop()).remove(connection);
-          open.decrementAndGet();
+          open.release();
         });
     channel.pipeline().addLast(connection);
+  }
+
+  private void refuse(Channel channel) {
+    traffic.count(Traffic.Answer.OVERLOADED);
+    channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+      @Override
+      public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        ctx.close(); // otherwise Netty logs each failed handshake
+      }
+    });
+    refused.enter(channel);
+    channel.writeAndFlush(Unpooled.wrappedBuffer(Reply.error("ERR max number of clients reached ("
+            + open.refusal("synod.resp.max-connections") + ")")))
+        .addListener(ChannelFutureListener.CLOSE);
   }
 
   private void check(Set<RespConnection> own) {
@@ -233,7 +253,7 @@ public final class RespServer implements AutoCloseable {
   }
 
   int openConnections() {
-    return open.get();
+    return open.taken();
   }
 
   long nextId() {
@@ -254,7 +274,7 @@ public final class RespServer implements AutoCloseable {
         () -> List.copyOf(own).forEach(RespConnection::closeWhenAnswered)));
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(DRAIN_SECONDS);
     boolean waiting = true;
-    while (waiting && open.get() > 0 && System.nanoTime() < deadline) {
+    while (waiting && open.taken() > 0 && System.nanoTime() < deadline) {
       waiting = waitALittle();
     }
     connections.forEach((loop, own) -> loop.execute(

@@ -14,6 +14,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.files.Descriptors;
 import io.synod.security.SecuritySettings;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class HttpPort implements AutoCloseable {
 
   private final HttpRoutes routes;
   private final List<String> names;
-  private final int maxConnections;
+  private final Descriptors.Quota quota;
   private final Duration stall;
   private final String token;
   private final PortSecurity security;
@@ -55,7 +56,7 @@ public final class HttpPort implements AutoCloseable {
   public HttpPort(HttpRoutes routes, Settings settings, PortSecurity security) {
     this.routes = routes;
     this.names = List.of(settings.get(AdminSettings.HOSTS).split(","));
-    this.maxConnections = settings.get(AdminSettings.MAX_CONNECTIONS);
+    this.quota = Descriptors.ofProcess().quota(settings.get(AdminSettings.MAX_CONNECTIONS));
     this.stall = settings.get(AdminSettings.STALL_TIMEOUT);
     this.token = settings.get(AdminSettings.TOKEN);
     this.security = security;
@@ -104,10 +105,11 @@ public final class HttpPort implements AutoCloseable {
 
   private void accept(Channel channel, Supplier<AdminHandler> handler) {
     open.add(channel);
-    if (open.size() > maxConnections) {
+    if (!quota.take()) {
       channel.close();
       return;
     }
+    channel.closeFuture().addListener(closed -> quota.release());
     security.secure(channel);
     channel.pipeline().addLast(
         new HttpServerCodec(MAX_LINE_LENGTH, LARGEST_HEADERS, CHUNK), handler.get());

@@ -12,7 +12,7 @@ import io.synod.security.ClientCertificate;
 import io.synod.security.Keys;
 import io.synod.security.Role;
 import io.synod.security.SecuritySettings;
-import io.synod.transport.pipeline.TlsDetector;
+import io.synod.transport.pipeline.TlsPort;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,7 +26,7 @@ public final class PortSecurity implements AutoCloseable {
   private final Optional<Node> node;
   private final Optional<Host> host;
   private final Optional<Keys> keys;
-  private final boolean mixed;
+  private final Optional<TlsPort> tlsPort;
   private final Optional<Accounts> accounts;
   private volatile NodeStatus status;
 
@@ -45,7 +45,8 @@ public final class PortSecurity implements AutoCloseable {
     this.node = node;
     this.host = host;
     this.keys = id.isEmpty() ? Keys.of(settings) : Keys.ofNode(settings, id, Keys.Reports.NONE);
-    this.mixed = SecuritySettings.isMixed(settings);
+    this.tlsPort = keys.map(
+        own -> new TlsPort(own, Keys::serverForPasswords, SecuritySettings.isMixed(settings)));
     this.accounts = Accounts.of(settings);
   }
 
@@ -67,8 +68,7 @@ public final class PortSecurity implements AutoCloseable {
 
   /** Adds TLS to a new connection, if the port has a certificate. */
   public void secure(Channel channel) {
-    keys.ifPresent(own -> channel.pipeline().addLast(
-        TlsDetector.handler(own, Keys::serverForPasswords, mixed)));
+    tlsPort.ifPresent(port -> port.secure(channel));
   }
 
   /** The users with a password. */

@@ -14,10 +14,11 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
+import io.synod.files.Descriptors;
 import io.synod.files.Disk;
 import io.synod.files.OsDisk;
 import io.synod.security.Keys;
-import io.synod.transport.pipeline.TlsDetector;
+import io.synod.transport.pipeline.TlsPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -45,18 +46,17 @@ public final class DiskServer implements AutoCloseable {
 
   private final Disk disk;
   private final Path data;
-  private final Optional<Keys> keys;
-  private final boolean mixed;
+  private final Optional<TlsPort> tls;
+  private final Descriptors.Quota quota = Descriptors.ofProcess().quota(MAX_CONNECTIONS);
   private final Map<Channel, ExecutorService> connections = new ConcurrentHashMap<>();
   private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
       1, new DefaultThreadFactory("synod-disk-server", true), NioIoHandler.newFactory());
   private Channel listening;
 
   private DiskServer(Disk disk, Path data, Optional<Keys> keys, boolean mixed) {
-    this.mixed = mixed;
     this.disk = disk;
     this.data = data;
-    this.keys = keys;
+    this.tls = keys.map(own -> new TlsPort(own, Keys::server, mixed));
   }
 
   /**
@@ -134,15 +134,15 @@ public final class DiskServer implements AutoCloseable {
   }
 
   private void accept(Channel channel) {
-    if (connections.size() >= MAX_CONNECTIONS) {
+    if (!quota.take()) {
       channel.close();
       return;
     }
     ExecutorService worker = Executors.newSingleThreadExecutor(
         new DefaultThreadFactory("synod-disk-served", true));
     connections.put(channel, worker);
-    keys.ifPresent(own -> channel.pipeline().addLast(
-        TlsDetector.handler(own, Keys::server, mixed)));
+    channel.closeFuture().addListener(closed -> quota.release());
+    tls.ifPresent(port -> port.secure(channel));
     FrameDecoder cut = new FrameDecoder();
     channel.pipeline().addLast(new ReadTimeoutHandler(HELLO_SECONDS), cut,
         new LengthFieldPrepender(Integer.BYTES), new ServerConnection(disk, data, cut, worker));

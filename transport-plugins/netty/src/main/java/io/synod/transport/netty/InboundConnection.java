@@ -32,7 +32,6 @@ final class InboundConnection extends FrameReader {
   private final InboundConnections inboundConnections;
   private final EventLoops loops;
   private MessageCodec codec;
-  private boolean counted;
   private NodeId peer;
   private InboundConnections.PeerCall call;
   private ClientChannel client;
@@ -57,20 +56,18 @@ final class InboundConnection extends FrameReader {
 
   @Override
   public void channelActive(ChannelHandlerContext ctx) throws Exception {
-    counted = inboundConnections.beginHandshake();
     super.channelActive(ctx);
-    if (!counted) {
-      inboundConnections.log().warn("full", "", "closes new connections: "
+    if (inboundConnections.lobby().enter(ctx.channel())) {
+      inboundConnections.log().warn("full", "", "closes the oldest connections that have not"
+          + " finished their handshake, because there are too many for "
           + NettySettings.MAX_CONNECTIONS.key() + " = "
-          + inboundConnections.limits().maxConnections() + " have not finished their handshake");
-      stopReading();
-      ctx.close();
+          + inboundConnections.limits().maxConnections() + " or for ulimit -n");
     }
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    if (!begun && counted && TlsDetector.beginsTls((ByteBuf) message)
+    if (!begun && TlsDetector.beginsTls((ByteBuf) message)
         && !TlsDetector.usesTls(ctx.channel())) {
       // The caller cannot read this, but sees that it is not TLS.
       refuse(ctx, "a connection", Mismatch.NO_TLS, Handshake.Answer.anonymous(Mismatch.NO_TLS)
@@ -155,8 +152,9 @@ final class InboundConnection extends FrameReader {
       return;
     }
     if (hello.client()) {
-      leaveHandshake();
+      inboundConnections.lobby().leave(ctx.channel());
     } else {
+      inboundConnections.lobby().serves(ctx.channel());
       call = inboundConnections.accepted(hello, ctx.channel()); // before the peer can call again
     }
     ctx.writeAndFlush(Unpooled.wrappedBuffer(answer.frame()), ctx.voidPromise());
@@ -184,7 +182,7 @@ final class InboundConnection extends FrameReader {
    */
   @Override
   void firstUse(ChannelHandlerContext ctx) {
-    leaveHandshake();
+    inboundConnections.lobby().leave(ctx.channel());
     if (peer != null && !inboundConnections.peerIn(call)) {
       stopReading();
       ctx.close();
@@ -232,16 +230,8 @@ final class InboundConnection extends FrameReader {
         ? address.getHostString() : "";
   }
 
-  private void leaveHandshake() {
-    if (counted) {
-      counted = false;
-      inboundConnections.endHandshake();
-    }
-  }
-
   @Override
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-    leaveHandshake();
     if (peer != null) {
       inboundConnections.peerOut(call);
     } else if (client != null) {

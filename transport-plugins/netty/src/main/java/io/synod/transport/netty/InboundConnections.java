@@ -9,17 +9,18 @@ import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
 import io.synod.codec.handshake.Admission;
 import io.synod.codec.handshake.Handshake;
+import io.synod.files.Descriptors;
 import io.synod.security.ClientCertificate;
 import io.synod.security.ClientRoles;
 import io.synod.security.Identity;
 import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
+import io.synod.transport.pipeline.Lobby;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -56,8 +57,8 @@ final class InboundConnections {
   private final AtomicLong calls = new AtomicLong();
   /** The peers whose last handshake had no common version, with the reason. */
   private final Map<String, String> incompatible = new ConcurrentHashMap<>();
-  private final AtomicInteger handshakes = new AtomicInteger();
-  private final AtomicInteger clientCount = new AtomicInteger();
+  private final Lobby lobby;
+  private final Descriptors.Quota clientCount;
   private final AtomicLong unfinished = new AtomicLong();
 
   InboundConnections(
@@ -68,6 +69,8 @@ final class InboundConnections {
     this.policy = policy;
     this.endpoint = endpoint;
     this.limits = limits;
+    this.lobby = new Lobby(limits.maxConnections());
+    this.clientCount = Descriptors.ofProcess().quota(limits.maxConnections());
     this.peers = peers;
     this.clients = clients;
     this.log = log;
@@ -121,17 +124,13 @@ final class InboundConnections {
     return call.hello().side() ? sidesInUse : inUse;
   }
 
-  /** Counts a connection before its handshake; false if there are too many of them. */
-  boolean beginHandshake() {
-    return take(handshakes);
-  }
-
-  void endHandshake() {
-    handshakes.decrementAndGet();
+  /** The connections that have not finished their handshake. */
+  Lobby lobby() {
+    return lobby;
   }
 
   void clientGone() {
-    clientCount.decrementAndGet();
+    clientCount.release();
   }
 
   /**
@@ -141,15 +140,7 @@ final class InboundConnections {
   boolean hasRoomFor(int more, int held) {
     long all = unfinished.addAndGet(more);
     return all <= limits.clientQueue()
-        || held <= limits.clientQueue() / Math.max(1, clientCount.get());
-  }
-
-  private boolean take(AtomicInteger count) {
-    if (count.incrementAndGet() <= limits.maxConnections()) {
-      return true;
-    }
-    count.decrementAndGet();
-    return false;
+        || held <= limits.clientQueue() / Math.max(1, clientCount.taken());
   }
 
   /**
@@ -166,9 +157,9 @@ final class InboundConnections {
     if (refusal.isEmpty()) {
       refusal = caller.map(certificate -> refusal(hello, certificate)).orElse("");
     }
-    if (refusal.isEmpty() && hello.client() && !take(clientCount)) {
-      refusal = NettySettings.MAX_CONNECTIONS.key() + " = " + limits.maxConnections()
-          + " clients are connected already";
+    if (refusal.isEmpty() && hello.client() && !clientCount.take()) {
+      refusal = clientCount.refusal(NettySettings.MAX_CONNECTIONS.key() + " = "
+          + limits.maxConnections() + " clients are connected already");
     }
     return admission.answer(version, limits.maxFrame(), refusal);
   }

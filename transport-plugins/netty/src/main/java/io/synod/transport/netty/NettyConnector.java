@@ -10,12 +10,14 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
+import io.synod.transport.pipeline.TlsPort;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 
 /** Creates connections: resolves the name, connects, and installs the handler. */
 final class NettyConnector {
@@ -86,8 +88,12 @@ final class NettyConnector {
   }
 
   /** Frames are joined already, so the handler need not copy them together. */
-  private static SslHandler tls(Keys keys) {
-    SslHandler handler = new SslHandler(keys.client(), keys.handshakes());
+  private static SslHandler tls(Keys keys, boolean ofPeer) {
+    SSLEngine engine = keys.client();
+    if (ofPeer) {
+      TlsPort.announcePeer(engine);
+    }
+    SslHandler handler = new SslHandler(engine, keys.handshakes());
     handler.setWrapDataSize(0);
     return handler;
   }
@@ -101,7 +107,7 @@ final class NettyConnector {
         .handler(new ChannelInitializer<Channel>() {
           @Override
           protected void initChannel(Channel channel) {
-            keys.ifPresent(own -> channel.pipeline().addLast(tls(own)));
+            keys.ifPresent(own -> channel.pipeline().addLast(tls(own, handler.isOfPeer())));
             channel.pipeline().addLast(handler);
           }
         });

@@ -23,7 +23,8 @@ import io.synod.api.transport.TransportException;
 import io.synod.security.Keys;
 import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
-import io.synod.transport.pipeline.TlsDetector;
+import io.synod.transport.pipeline.AcceptPace;
+import io.synod.transport.pipeline.TlsPort;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -105,6 +106,7 @@ final class NettyTransport implements Transport {
   public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
     InboundConnections opening =
         new InboundConnections(endpoint, limits, peers, clients, log, known, policy, cluster);
+    Optional<TlsPort> tls = keys.map(own -> new TlsPort(own, Keys::server, true));
     ServerBootstrap bootstrap = new ServerBootstrap().group(loops.group())
         .channel(Sockets.listening())
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -113,13 +115,13 @@ final class NettyTransport implements Transport {
         .childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(
             AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
             AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL, READ_BYTES).maxMessagesPerRead(READS))
+        .handler(new AcceptPace())
         .childHandler(new ChannelInitializer<Channel>() {
           @Override
           protected void initChannel(Channel channel) {
             loops.opened(channel);
             // The policy refuses a caller without TLS after its handshake, and tells it why.
-            keys.ifPresent(own -> channel.pipeline().addLast(
-                TlsDetector.handler(own, Keys::server, true)));
+            tls.ifPresent(port -> port.secure(channel, () -> opening.lobby().serves(channel)));
             channel.pipeline().addLast(new InboundConnection(opening, loops));
           }
         });

@@ -45,6 +45,10 @@ final class OutboundConnection extends FrameReader {
     this.caller = caller;
   }
 
+  boolean isOfPeer() {
+    return !hello.client();
+  }
+
   @Override
   public void channelActive(ChannelHandlerContext ctx) throws Exception {
     super.channelActive(ctx);
