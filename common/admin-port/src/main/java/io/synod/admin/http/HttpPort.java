@@ -14,7 +14,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.files.Descriptors;
+import io.synod.security.Descriptors;
 import io.synod.security.SecuritySettings;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.synod.transport.pipeline;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.synod.files.Descriptors;
+import io.synod.security.Descriptors;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,11 @@
-package io.synod.files;
+package io.synod.security;
 
-import io.synod.peers.timing.Durations;
-import io.synod.security.SafeLog;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -26,6 +25,8 @@ public final class Descriptors {
 
   private static final SafeLog LOG = SafeLog.of(Descriptors.class);
   private static final int MAX_RESERVE = 16_384;
+  private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /** Without a few connections, neither peers nor an operator would reach the process. */
   private static final int ALWAYS = 4;
@@ -68,12 +69,12 @@ public final class Descriptors {
     long now = System.nanoTime();
     if (now - nextCount >= 0) {
       others = Math.max(0, open.getAsLong() - connections);
-      nextCount = now + Durations.WATCH;
+      nextCount = now + COUNT_NANOS;
     }
     long free = limit - others - connections;
     boolean room = free > (ofSameKind < reserve / 8 ? reserve / 2 : reserve);
     if (!room && now - nextWarning >= 0) {
-      nextWarning = now + Durations.REMINDER;
+      nextWarning = now + WARNING_NANOS;
       LOG.warn("new connections are refused, while {} are open: {}", connections, shortage());
     }
     return room;
