@@ -32,6 +32,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
   /** The backups that other hosts are about to fetch from this one. */
   private final Map<String, InputStream> uploads = new ConcurrentHashMap<>();
   private final AtomicInteger restores = new AtomicInteger();
+
+  /** A host that falls silent during a backup may only be slow, so the backup waits for it. */
+  private volatile List<NodeId> liveAtCut = List.of();
 
   /** What one host asks of another. It is sent by name, with the name of a group or an upload. */
   private enum Task { BACKUP, VERIFY, RESTORE, UPLOAD, SETTLE, HOLD, KEEP, RENEW, FETCH, DROP }
@@ -118,6 +122,17 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
     return other.equals(self) ? serve(self, request) : relay.open(other, request);
   }
 
+  /** As {@link #at}, but does not wait long for a silent host. */
+  private InputStream tryAt(NodeId other, Task task, String name, Long... numbers)
+      throws IOException {
+    byte[] request = new Asked(task, name, List.of(numbers)).encode();
+    return other.equals(self) ? serve(self, request) : relay.attempt(other, request);
+  }
+
+  private List<NodeId> liveHosts() {
+    return host.known().hosts().stream().filter(HostInfo::live).map(HostInfo::name).toList();
+  }
+
   private InputStream serve(NodeId from, byte[] bytes) throws IOException {
     Asked request = Asked.decode(bytes);
     String name = request.name();
@@ -167,13 +182,14 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
   private InputStream atReplica(Task task, String name, Long... numbers) throws IOException {
     List<NodeId> hosts = new ArrayList<>(host.known().entry(name).map(GroupFinder::serving)
         .orElseThrow(() -> new IOException("no group is named " + name)));
-    hosts.retainAll(host.known().hosts().stream().filter(HostInfo::live).map(HostInfo::name)
-        .toList());
+    List<NodeId> live = liveHosts();
+    hosts.retainAll(task != Task.VERIFY && Collections.disjoint(hosts, live) ? liveAtCut : live);
     hosts.sort(Comparator.comparing(other -> !other.equals(self)));
     List<IOException> failures = new ArrayList<>();
     for (NodeId other : hosts) {
       try {
-        return at(other, task, name, numbers);
+        return failures.size() + 1 < hosts.size()
+            ? tryAt(other, task, name, numbers) : at(other, task, name, numbers);
       } catch (IOException e) {
         failures.add(e);
       }
@@ -190,6 +206,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
 
   @Override
   public Cut cut() throws IOException {
+    liveAtCut = liveHosts();
     return new CutTaker(host.parts().random().nextLong(), this).take(threads);
   }
 
@@ -210,7 +227,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
     List<String> live = host.known().hosts().stream().filter(HostInfo::live)
         .map(other -> other.name().name()).toList();
     EachGroup.run(
-        live, "asked", line -> {}, other -> whole(at(NodeId.of(other), Task.DROP, "", cut)));
+        live, "asked", line -> {}, other -> whole(tryAt(NodeId.of(other), Task.DROP, "", cut)));
   }
 
   /** A host that misses this drops its snapshots, and the backup notices when it fetches them. */

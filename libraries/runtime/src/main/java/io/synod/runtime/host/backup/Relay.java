@@ -11,12 +11,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Lets a host read a stream that another one produces, over their usual connection. The reader asks
@@ -37,6 +39,13 @@ public final class Relay implements AutoCloseable {
   /** A reader pauses while it writes to a slow disk, or waits for the master. */
   static final long ABANDONED_NANOS = 30 * Durations.PATIENCE;
 
+  /** For work that no other host can take over. It outlasts a long pause of a process. */
+  private static final long SILENCE_NANOS = Durations.SELDOM;
+
+  private final LongSupplier nanos;
+
+  /** A lost host costs the long wait once, and not for each of its groups. */
+  private final Set<NodeId> givenUp = ConcurrentHashMap.newKeySet();
   private final Network network;
   private final Service service;
   private final Executor threads;
@@ -55,6 +64,11 @@ public final class Relay implements AutoCloseable {
 
   /** {@code threads} must start each task at once. */
   public Relay(Network network, Service service, Executor threads, int pieceBytes) {
+    this(network, service, threads, pieceBytes, System::nanoTime);
+  }
+
+  Relay(Network network, Service service, Executor threads, int pieceBytes, LongSupplier nanos) {
+    this.nanos = nanos;
     this.network = network;
     this.service = service;
     this.threads = threads;
@@ -63,7 +77,15 @@ public final class Relay implements AutoCloseable {
 
   /** Blocks until the first piece has arrived. The caller closes the stream. */
   public InputStream open(NodeId host, byte[] request) throws IOException {
-    Import stream = new Import(host, request);
+    return begun(new Import(host, request, SILENCE_NANOS));
+  }
+
+  /** The same if the caller can do without that host: it waits less for the first piece. */
+  public InputStream attempt(NodeId host, byte[] request) throws IOException {
+    return begun(new Import(host, request, Durations.ELECTION));
+  }
+
+  private static InputStream begun(Import stream) throws IOException {
     stream.fill();
     return stream;
   }
@@ -147,11 +169,17 @@ public final class Relay implements AutoCloseable {
     private final long id = ThreadLocalRandom.current().nextLong();
     private final NodeId host;
     private final byte[] request;
+    private final long firstNanos;
     private long next;
 
-    Import(NodeId host, byte[] request) {
+    Import(NodeId host, byte[] request, long firstNanos) {
+      this.firstNanos = firstNanos;
       this.host = host;
       this.request = request;
+    }
+
+    private long patience() {
+      return givenUp.contains(host) ? Durations.ELECTION : next == 0 ? firstNanos : SILENCE_NANOS;
     }
 
     private Answer call(long piece) throws IOException {
@@ -161,19 +189,26 @@ public final class Relay implements AutoCloseable {
 
     @Override
     protected ByteBuffer nextPiece() throws IOException {
-      long heard = System.nanoTime();
+      long silence = 0;
       while (true) {
+        long asked = nanos.getAsLong();
         Answer answer = call(next);
+        // A call takes longer only if this host itself has stood still.
+        silence += Math.min(nanos.getAsLong() - asked, Durations.ELECTION);
         byte[] bytes = answer.bytes();
         if (answer.status() == Answer.Status.REFUSED) {
           throw new IOException(new String(bytes, StandardCharsets.UTF_8) + " (at " + host + ")");
         } else if (answer.status() == Answer.Status.DONE && bytes.length > 0) {
-          heard = System.nanoTime();
+          silence = 0;
+          givenUp.remove(host);
           if (bytes[0] == PIECE) {
             next++;
             return ByteBuffer.wrap(bytes).position(1);
           }
-        } else if (System.nanoTime() - heard > Durations.PATIENCE) {
+        } else if (silence > patience()) {
+          if (silence > SILENCE_NANOS) {
+            givenUp.add(host);
+          }
           throw new IOException("the host " + host + " does not answer");
         }
       }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ class RelayTest {
   private final Random random = new Random(55);
   private final byte[] content = new byte[1_000];
   private final AtomicInteger open = new AtomicInteger();
+  private final AtomicInteger seconds = new AtomicInteger();
   private final Relay producer = new Relay(null, (from, request) -> produce(), Runnable::run, 16);
   private final Relay reader = new Relay(this::losingAnswers, null, Runnable::run, 16);
 
@@ -59,5 +61,29 @@ class RelayTest {
       producer.close();
       assertThatThrownBy(in::readAllBytes).hasMessageContaining("has restarted");
     }
+  }
+
+  /** Each call takes a second, and only every so many get an answer. */
+  private Relay answeredEvery(int period) {
+    return new Relay((host, call) -> seconds.incrementAndGet() % period == 0
+        ? new Answer(0, Answer.Status.DONE, Blocking.await(producer.answer(host, call)))
+        : new Answer(0, Answer.Status.UNKNOWN, new byte[0]),
+        null, Runnable::run, 16, () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+  }
+
+  @Test
+  void aTransferOutlastsPausesOfItsHost() throws IOException {
+    try (InputStream in = answeredEvery(40).open(HOST, new byte[0])) {
+      assertThat(in.readAllBytes()).isEqualTo(content);
+    }
+  }
+
+  @Test
+  void aLostHostCostsTheLongWaitOnce() {
+    Relay relay = answeredEvery(1_000);
+    for (int group = 0; group < 10; group++) {
+      assertThatThrownBy(() -> relay.open(HOST, new byte[0])).hasMessageContaining("not answer");
+    }
+    assertThat(seconds).hasValueLessThan(120);
   }
 }
