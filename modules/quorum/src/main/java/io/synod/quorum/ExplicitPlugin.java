@@ -94,7 +94,7 @@ public final class ExplicitPlugin implements Plugins.Quorum {
       }
       sets.add(set);
     }
-    return sets;
+    return sets.stream().distinct().toList();
   }
 
   private static NodeId acceptor(

@@ -2,6 +2,7 @@ package io.synod.runtime.config;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugins;
@@ -105,6 +106,7 @@ public record CompositionProperties(
     boolean diskless = quorums.expectsLostVotes();
     Configuration initial = config.initialConfiguration();
     int lost = rules(config).failover(initial) == Failover.NONE
+        && quorums.acceptors().size() <= IntersectionCheck.LARGEST
         ? ToleratedFailures.tolerates(quorums, Set.of())
         : rules(config).tolerance(initial).smallestLoss().size() - 1;
     all.add(failures(lost, diskless) + ": progress");

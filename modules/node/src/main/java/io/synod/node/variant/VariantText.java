@@ -2,6 +2,8 @@ package io.synod.node.variant;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -16,6 +18,10 @@ public final class VariantText {
   private static final Pattern PARAMETER = Pattern.compile("\\s*[\\w.-]+\\s*=.*");
   /** A drive of Windows has one letter. */
   private static final Pattern QUORUM = Pattern.compile("[\\w.-]{2,}\\s*:.*");
+
+  /** Each guess that a plus belongs to a path costs a search for files, so both are limited. */
+  private static final int MAX_PIECES_OF_PATH = 8;
+  private static final int MAX_GUESSES = 512;
 
   private VariantText() {}
 
@@ -58,14 +64,16 @@ public final class VariantText {
    * The parts of a mixture. A plus may also stand in a path, and in the parameters of quorums, as
    * in {@code explicit:read=n1+n2/n2+n3}.
    *
-   * @param known whether a text is the name of a variant or plugin, or the path of a file
+   * @param exists whether a text is the name of a variant or plugin, or the path of a file
    */
-  static List<String> parts(String text, Predicate<String> known) {
+  static List<String> parts(String text, Predicate<String> exists) {
+    Map<String, Boolean> answers = new TreeMap<>();
+    Predicate<String> known = part -> answers.computeIfAbsent(part, exists::test);
     List<String> pieces = List.of(text.split(Pattern.quote(AND), -1));
     List<String> parts = new ArrayList<>();
     int from = 0;
     while (from < pieces.size()) {
-      int to = endOfPath(pieces, from, known);
+      int to = answers.size() < MAX_GUESSES ? endOfPath(pieces, from, known) : from + 1;
       String part = String.join(AND, pieces.subList(from, to)).strip();
       int last = parts.size() - 1;
       if (last >= 0 && hasParameters(parts.get(last)) && !hasParameters(part)
@@ -80,7 +88,7 @@ public final class VariantText {
   }
 
   private static int endOfPath(List<String> pieces, int from, Predicate<String> known) {
-    for (int to = pieces.size(); to > from + 1; to--) {
+    for (int to = Math.min(pieces.size(), from + MAX_PIECES_OF_PATH); to > from + 1; to--) {
       String joined = String.join(AND, pieces.subList(from, to)).strip();
       if (isPath(joined) && known.test(joined)) {
         return to;
