@@ -23,6 +23,9 @@ import java.util.function.Predicate;
  */
 public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, NodeTraits node) {
 
+  /** The checks run on the loop, and their time grows with the square of this number. */
+  private static final int MAX_ACCEPTORS = 64;
+
   /** For the first configuration of a cluster. */
   public Verdict judge(Configuration first) {
     return judge(Optional.empty(), first, id -> true);
@@ -40,6 +43,13 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
 
   private Verdict judge(
       Optional<Configuration> before, Configuration wanted, Predicate<NodeId> answers) {
+    int acceptors = wanted.acceptors().size();
+    if (acceptors > MAX_ACCEPTORS && before.filter(
+        last -> acceptors > Suspension.lifted(last).acceptors().size()).isPresent()) {
+      return new Verdict(List.of("a change may lead to at most " + MAX_ACCEPTORS + " acceptors,"
+          + " not " + acceptors + ": append =learner to the other members"),
+          Optional.empty(), List.of(), Optional.empty());
+    }
     Optional<String> unusable = wanted.validationError()
         .map(error -> before.isEmpty() ? "synod.members: " + error : error)
         .or(() -> QuorumTraits.error(quorums, wanted).map(why -> withAdvice(why, before, wanted)))
