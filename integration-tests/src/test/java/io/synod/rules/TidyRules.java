@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** Rules for single files that Checkstyle does not have. */
 final class TidyRules {
   /** These divide what a JVM has only once among its nodes: the heap, directories and ports. */
-  private static final Set<String> OF_THE_PROCESS = Set.of("HeapClaim.java", "TestContexts.java");
+  private static final Set<String> OF_THE_PROCESS =
+      Set.of("HeapClaim.java", "StoreGuard.java", "TestContexts.java");
   private static final int LINES_MAX = 600;
 
   private static final Pattern SLEEP =

@@ -18,9 +18,16 @@ public record FilePool(Disk disk, Path root) {
   /** The directory of a state on disk, within that of its store. */
   public static final String NAME = "synod-state";
 
+  private static final String UNNAMED = "new";
+
   /** That of the store in this directory. Nothing has to exist yet. */
   public static FilePool in(Path store, Disk disk) {
     return new FilePool(disk, store.resolve(NAME));
+  }
+
+  /** The same pool under the {@link StoreGuard} of its store. */
+  public FilePool guarded() {
+    return new FilePool(StoreGuard.over(disk, directory(), name -> !name.equals(UNNAMED)), root);
   }
 
   public Path directory() {
@@ -43,7 +50,7 @@ public record FilePool(Disk disk, Path root) {
 
   /** Links files whose content is durable. Their new names are durable on return. */
   public void add(Manifest manifest, Function<SnapshotFile, Path> places) throws IOException {
-    Path unnamed = directory().resolve("new");
+    Path unnamed = directory().resolve(UNNAMED);
     for (SnapshotFile file : manifest.files()) {
       if (!disk.isSameFile(places.apply(file), of(file))) {
         disk.deleteTree(unnamed);
@@ -115,9 +122,9 @@ public record FilePool(Disk disk, Path root) {
   }
 
   static StorageException damaged(String what, Throwable cause) {
-    return new StorageException("the state on disk is damaged: " + what + ". The disk counts as"
-        + " lost: start the node with an empty directory, as docs/repair.md says under 'Lost disk'."
-        + " In a host, move this replica of the group. If this is a backup, restore another one",
-        cause);
+    return new StorageException("the state on disk is damaged: " + what + ". Keep the directory."
+        + " Only if the other replicas serve without this one, follow 'Lost disk' in"
+        + " docs/repair.md, or in a host move this replica; otherwise see 'Damaged files' there."
+        + " If this is a backup, restore another one", cause);
   }
 }

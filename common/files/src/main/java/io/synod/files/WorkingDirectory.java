@@ -82,6 +82,15 @@ public final class WorkingDirectory {
     }
     opening = new Object();
     known = manifest.byName();
+    StoreGuard.of(work).ifPresent(guard -> guard.watch(work, this::refuseDeleted));
+  }
+
+  private boolean refuseDeleted() throws StorageException {
+    if (opening != null && Files.notExists(work)) {
+      throw new StorageException("the directory " + work + " was deleted while in use, so snapshots"
+          + " fail. Restart this process: it rebuilds the state from its snapshot and its journal");
+    }
+    return false;
   }
 
   private void checkOut(SnapshotFile file) throws IOException {

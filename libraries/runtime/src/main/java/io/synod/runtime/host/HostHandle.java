@@ -218,7 +218,8 @@ final class HostHandle implements ServerHost, PortOwner {
 
   @Override
   public CompletionStage<Overview> overview() {
-    return forCaller(host.ask(request -> host.core().overview(request::done)));
+    return forCaller(host.ask(
+        request -> host.core().overview(all -> request.done(host.withOwnWarnings(all)))));
   }
 
   @Override

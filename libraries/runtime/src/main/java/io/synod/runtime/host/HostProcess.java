@@ -4,6 +4,7 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
+import io.synod.api.host.Overview;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
@@ -271,6 +272,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   public Optional<String> shortage() {
     return MachineSpace
         .capacity(config.node(), parts.budget().disk(), parts.heap(), QueueSpace.ALL).shortage();
+  }
+
+  /** Adds what only this process knows. Any thread. */
+  Overview withOwnWarnings(Overview all) {
+    return new Overview(all.hosts(), all.groups(), all.master(), all.problems(),
+        Stream.concat(store.warning().stream(), all.warnings().stream()).toList());
   }
 
   NodeResources resources() {

@@ -12,6 +12,7 @@ import io.synod.runtime.node.backup.NewClusterFounder;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.monitor.StoreWatch;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.security.SafeLog;
 import java.io.InputStream;
@@ -87,6 +88,7 @@ public final class NodeStarter {
       booted.complete(null);
     }, shutdown::ended);
     await(booted, shutdown);
+    StoreWatch.start(node.storage());
     certificate.followUntil(shutdown.done());
     return node.handle(shutdown);
   }

@@ -1,12 +1,18 @@
 package io.synod.storage.file;
 
 import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
 import io.synod.files.OwnerOnlyFiles;
+import io.synod.files.StoreGuard;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,11 +29,13 @@ public final class DirectoryLock implements AutoCloseable {
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
-  private final FileChannel channel;
+  private volatile FileChannel channel;
+  private volatile Optional<Object> lockedFile;
 
-  private DirectoryLock(Path directory, FileChannel channel) {
+  private DirectoryLock(Path directory, FileChannel channel) throws IOException {
     this.directory = directory;
     this.channel = channel;
+    this.lockedFile = presentFile();
   }
 
   /**
@@ -54,6 +62,48 @@ public final class DirectoryLock implements AutoCloseable {
       release(directory, channel);
       throw new StorageException("directory " + directory
           + " cannot be locked (" + e.getMessage() + "): use a file system with locks", e);
+    }
+  }
+
+  private Optional<Object> presentFile() throws IOException {
+    try {
+      return Optional.ofNullable(Files.readAttributes(
+          new StoreFiles(directory).lock(), BasicFileAttributes.class).fileKey());
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The lock of a deleted file keeps nobody out, so the guard of that store takes it again. */
+  StoreGuard.Claim claimOf(StoreIdentity store) {
+    return new StoreGuard.Claim() {
+      @Override
+      public boolean isIntact() throws IOException {
+        return lockedFile.equals(presentFile());
+      }
+
+      @Override
+      public void renew() throws IOException {
+        if (!IdentityFile.owner(directory).orElse(store).equals(store)) {
+          throw new IOException("the directory has another store now");
+        }
+        lockAgain();
+      }
+    };
+  }
+
+  private void lockAgain() throws IOException {
+    FileChannel next = open(directory);
+    FileChannel needless = next;
+    try {
+      if (next.tryLock() == null) {
+        throw new IOException("another process uses the directory now");
+      }
+      lockedFile = presentFile();
+      needless = channel;
+      channel = next;
+    } finally {
+      needless.close();
     }
   }
 

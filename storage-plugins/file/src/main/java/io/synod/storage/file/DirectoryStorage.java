@@ -8,6 +8,7 @@ import io.synod.api.storage.StoreIdentity;
 import io.synod.files.Disk;
 import io.synod.files.OsDisk;
 import io.synod.files.OwnerOnlyFiles;
+import io.synod.files.StoreGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ public final class DirectoryStorage implements Storage {
      * Opens the journal of the store in that directory, which is already locked and checked; takes
      * over {@code end}. A new store has no journal yet.
      */
-    Journal open(Path directory, StoreIdentity identity, DurableEndFile end)
+    Journal open(Disk disk, Path directory, StoreIdentity identity, DurableEndFile end)
         throws StorageException;
   }
 
@@ -42,16 +43,18 @@ public final class DirectoryStorage implements Storage {
   private final boolean fresh;
   private final long growth;
   private final DirectoryLock lock;
+  private final StoreGuard guard;
   private final Journal journal;
   private final FileSnapshotStore snapshots;
 
   private DirectoryStorage(
-      StoreIdentity identity, boolean fresh, long growth, DirectoryLock lock, Journal journal,
-      FileSnapshotStore snapshots) {
+      StoreIdentity identity, boolean fresh, long growth, DirectoryLock lock, StoreGuard guard,
+      Journal journal, FileSnapshotStore snapshots) {
     this.growth = growth;
     this.identity = identity;
     this.fresh = fresh;
     this.lock = lock;
+    this.guard = guard;
     this.journal = journal;
     this.snapshots = snapshots;
   }
@@ -73,14 +76,19 @@ public final class DirectoryStorage implements Storage {
     refuseForeign(files);
     OwnerOnlyFiles.restrict(files.directory());
     DirectoryLock lock = DirectoryLock.take(files.directory());
+    Optional<StoreGuard> guard = Optional.empty();
     try {
       boolean fresh = !Files.exists(files.identity());
       StoreIdentity identity = fresh
           ? create(disk, files, wanted, kind) : existing(files, wanted, kind);
       files.deleteLeftovers(disk);
+      guard = Optional.of(StoreGuard.open(disk, files.directory(), lock.claimOf(identity)));
+      Disk guarded = files.guardedOn(disk);
       return new DirectoryStorage(identity, fresh, kind.growth(files.directory()), lock,
-          journal(disk, files, identity, kind), new FileSnapshotStore(disk, files, identity));
+          guard.get(), journal(guarded, files, identity, kind),
+          new FileSnapshotStore(guarded, files, identity));
     } catch (StorageException | RuntimeException | Error e) {
+      guard.ifPresent(StoreGuard::close);
       lock.close();
       throw e;
     }
@@ -96,7 +104,7 @@ public final class DirectoryStorage implements Storage {
       throws StorageException {
     DurableEndFile end = DurableEndFile.open(disk, files, identity);
     try {
-      return kind.open(files.directory(), identity, end);
+      return kind.open(disk, files.directory(), identity, end);
     } catch (StorageException | RuntimeException | Error e) {
       try {
         end.close();
@@ -127,8 +135,8 @@ public final class DirectoryStorage implements Storage {
   private static void refuseForeign(StoreFiles files) throws StorageException {
     if (!Files.exists(files.identity()) && !files.unused()) {
       throw new StorageException("directory " + files.directory() + " is not empty and holds no"
-          + " store (there is no file 'identity'): give the node an empty directory, or restore the"
-          + " store's files");
+          + " store (there is no file 'identity'): correct synod.data, or restore the store's"
+          + " files. Keep what is there, and see 'Damaged files' in docs/repair.md");
     }
   }
 
@@ -210,6 +218,7 @@ public final class DirectoryStorage implements Storage {
 
   @Override
   public void close() {
+    guard.close();
     journal.close();
     snapshots.close();
     lock.close();

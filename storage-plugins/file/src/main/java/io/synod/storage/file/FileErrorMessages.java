@@ -8,8 +8,9 @@ import java.nio.file.Path;
 public final class FileErrorMessages {
   /** The end of each message about damage. */
   public static final String ADVICE =
-      "; the store cannot be trusted any more: keep a copy of the directory for inspection and"
-          + " bring the node back as a new member with an empty one";
+      "; the store cannot be trusted any more, but keep its directory, which may have the last copy"
+          + " of the data. Replace this store only if the other members serve without it;"
+          + " otherwise you may need a backup. See 'Damaged files' in docs/repair.md";
 
   private FileErrorMessages() {}
 

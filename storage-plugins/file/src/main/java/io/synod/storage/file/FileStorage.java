@@ -35,8 +35,8 @@ public final class FileStorage {
       }
 
       @Override
-      public Journal open(Path real, StoreIdentity identity, DurableEndFile end) {
-        return new FileJournal(disk, new StoreFiles(real), identity, end,
+      public Journal open(Disk guarded, Path real, StoreIdentity identity, DurableEndFile end) {
+        return new FileJournal(guarded, new StoreFiles(real), identity, end,
             growth(real), settings.get(FileStoragePlugin.BUFFER));
       }
     });

@@ -23,9 +23,9 @@ public final class SeparateSnapshots implements SnapshotStore {
   private boolean nameIsDurable;
   private volatile boolean closed;
 
-  /** Reads and creates nothing. The parent of the directory must exist. */
+  /** Changes nothing. The parent of the directory must exist. */
   public SeparateSnapshots(Disk disk, Path directory, StoreIdentity identity) {
-    this.disk = disk;
+    this.disk = new StoreFiles(directory).guardedOn(disk);
     this.directory = directory;
     this.identity = identity;
   }

@@ -2,6 +2,7 @@ package io.synod.storage.file;
 
 import io.synod.api.storage.StorageException;
 import io.synod.files.Disk;
+import io.synod.files.StoreGuard;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -78,6 +79,11 @@ record StoreFiles(Path directory) {
     List<Path> single = List.of(identity(), newIdentity(), lock(), durableEnd());
     return single.contains(directory.resolve(name))
         || Stream.of(SEGMENT, SNAPSHOT, LEFTOVER).anyMatch(own -> own.matcher(name).matches());
+  }
+
+  /** See {@link StoreGuard#over}. To open and close the file of the lock would release it. */
+  Disk guardedOn(Disk disk) {
+    return StoreGuard.over(disk, directory, name -> isOwn(name) && !lock().endsWith(name));
   }
 
   /** Removes files that the last process had not completed. */

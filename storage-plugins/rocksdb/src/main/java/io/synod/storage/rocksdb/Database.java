@@ -17,6 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.NativeLibraryLoader;
@@ -40,7 +42,11 @@ final class Database {
 
   private final Path directory;
   private final Options options;
-  private final RocksDB rocks;
+  private final DatabaseFiles files;
+
+  /** Readers share it. Writers hold the monitor instead, and {@link #mend} needs both. */
+  private final ReadWriteLock reads = new ReentrantReadWriteLock();
+  private volatile RocksDB rocks;
   private final WriteOptions unforced = new WriteOptions();
   private final WriteOptions forced = new WriteOptions().setSync(true);
 
@@ -48,6 +54,7 @@ final class Database {
     this.directory = directory;
     this.options = options;
     this.rocks = rocks;
+    this.files = new DatabaseFiles(directory);
   }
 
   /**
@@ -59,6 +66,11 @@ final class Database {
   static Database open(Path directory, StoreIdentity identity, long durable, long memtable)
       throws StorageException {
     load(directory);
+    try {
+      new DatabaseFiles(directory).finishReplacing();
+    } catch (IOException e) {
+      throw FileErrorMessages.unwritable(directory, e);
+    }
     boolean there = refuseMissing(directory, durable);
     Options options = options(memtable);
     try {
@@ -195,6 +207,7 @@ final class Database {
       }
       // RocksDB forces the names in its directory, but not the name of that directory.
       new OsDisk().forceDirectory(directory.getParent());
+      files.hasLog();
     } catch (RocksDBException | IOException e) {
       close();
       throw FileErrorMessages.unwritable(directory, new IOException(e.getMessage(), e));
@@ -247,8 +260,9 @@ final class Database {
 
   /** Visits the records from {@code first} to {@code last}. Any thread. */
   void read(long first, long last, Journal.Visitor visitor) throws StorageException {
+    reads.readLock().lock();
     try (ReadOptions reading = new ReadOptions().setFillCache(false);
-        RocksIterator records = rocks.newIterator(reading)) {
+        RocksIterator records = usable().newIterator(reading)) {
       records.seek(EntryEncoder.key(first));
       for (long position = first; position <= last; position++) {
         if (!records.isValid() || position(records.key()) != position) {
@@ -261,22 +275,24 @@ final class Database {
       }
     } catch (RocksDBException e) {
       throw refused(directory, e);
+    } finally {
+      reads.readLock().unlock();
     }
   }
 
   /** Writes to the database's log without forcing it. */
-  void write(WriteBatch records) throws IOException {
+  synchronized void write(WriteBatch records) throws IOException {
     try {
-      rocks.write(unforced, records);
+      usable().write(unforced, records);
     } catch (RocksDBException e) {
       throw new IOException(e.getMessage(), e);
     }
   }
 
   /** Forces the database's log. */
-  void sync() throws IOException {
+  synchronized void sync() throws IOException {
     try {
-      rocks.syncWal();
+      usable().syncWal();
     } catch (RocksDBException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -285,11 +301,11 @@ final class Database {
   /**
    * Deletes all records before that one, and immediately deletes the files that hold nothing else.
    */
-  void dropBefore(long position) throws IOException {
+  synchronized void dropBefore(long position) throws IOException {
     byte[] from = EntryEncoder.key(0);
     byte[] to = EntryEncoder.key(position);
     try {
-      rocks.deleteRange(forced, from, to);
+      usable().deleteRange(forced, from, to);
       rocks.deleteFilesInRanges(
           rocks.getDefaultColumnFamily(), List.of(from, to), false);
     } catch (RocksDBException e) {
@@ -297,7 +313,34 @@ final class Database {
     }
   }
 
-  void close() {
+  /** See {@link StoreGuard.Part}. Any thread. */
+  synchronized boolean mend() throws IOException {
+    // It waits for no reader, because that one may wait for a write. The guard comes again.
+    if (!rocks.isOwningHandle() || files.areInPlace(rocks) || !reads.writeLock().tryLock()) {
+      return false;
+    }
+    try {
+      files.copy(rocks, options);
+      rocks.close();
+      files.replace();
+      rocks = RocksDB.open(options.setCreateIfMissing(false), directory.toString());
+      return files.hasLog();
+    } catch (RocksDBException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      reads.writeLock().unlock();
+    }
+  }
+
+  /** Native code would crash the process. */
+  private RocksDB usable() throws RocksDBException {
+    if (!rocks.isOwningHandle()) {
+      throw new RocksDBException("the database is closed");
+    }
+    return rocks;
+  }
+
+  synchronized void close() {
     rocks.close();
     unforced.close();
     forced.close();

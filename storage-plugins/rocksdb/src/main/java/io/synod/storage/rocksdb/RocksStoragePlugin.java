@@ -10,7 +10,9 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import io.synod.files.OsDisk;
+import io.synod.files.StoreGuard;
 import io.synod.storage.file.DirectoryStorage;
 import io.synod.storage.file.DurableEndFile;
 import io.synod.storage.file.JournalInspector;
@@ -71,7 +73,8 @@ public final class RocksStoragePlugin
 
   @Override
   public Optional<Predicate<String>> ownFiles() {
-    return Optional.of(name -> name.equals(DATABASE) || DirectoryStorage.owns(name));
+    return Optional.of(
+        name -> DatabaseFiles.names(DATABASE).contains(name) || DirectoryStorage.owns(name));
   }
 
   @Override
@@ -98,10 +101,11 @@ public final class RocksStoragePlugin
       }
 
       @Override
-      public Journal open(Path real, StoreIdentity identity, DurableEndFile end)
+      public Journal open(Disk disk, Path real, StoreIdentity identity, DurableEndFile end)
           throws StorageException {
         Database database = Database.open(
             real.resolve(DATABASE), identity, end.durable(), growth(real));
+        StoreGuard.of(real).ifPresent(guard -> guard.watch(database.directory(), database::mend));
         return new RocksJournal(real, identity, database, end, settings.get(BUFFER));
       }
     });

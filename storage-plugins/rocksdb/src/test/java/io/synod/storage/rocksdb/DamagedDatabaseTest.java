@@ -58,7 +58,7 @@ class DamagedDatabaseTest {
     byte[] damaged = Files.readAllBytes(log);
     for (int attempt = 0; attempt < 2; attempt++) {
       refused(() -> RocksStores.contents(store), store.resolve("db").toString(), "damaged",
-          "up to record 4 was durable", "new member");
+          "up to record 4 was durable", "only if the other members serve");
     }
     assertThat(Files.readAllBytes(log)).isEqualTo(damaged);
   }

@@ -4,6 +4,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.files.Disk;
 import io.synod.files.OwnerOnlyFiles;
+import io.synod.files.StoreGuard;
 import io.synod.host.journal.Damage;
 import io.synod.storage.file.FileErrorMessages;
 import io.synod.storage.file.IdentityFile;
@@ -113,6 +114,10 @@ record HostDirectory(Path root) {
 
   void erase(Disk disk, long number) throws StorageException {
     try {
+      Optional<StoreGuard> guard = StoreGuard.of(root);
+      if (guard.isPresent()) {
+        guard.get().forgetAll(replica(number));
+      }
       if (Files.exists(replica(number))) {
         disk.deleteTree(replica(number));
         disk.forceDirectory(groups());

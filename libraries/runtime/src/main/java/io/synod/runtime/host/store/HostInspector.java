@@ -109,7 +109,7 @@ public final class HostInspector {
   /** A storage advises on damage as if it served one node. */
   static String ofReplica(String finding) {
     return String.valueOf(finding).replace(FileErrorMessages.ADVICE, "") + "; start the host, and"
-        + " rebuild that replica with 'synod groups move NAME HOST HOST'";
+        + " rebuild that replica with 'synod groups move NAME HOST HOST' if its group serves";
   }
 
   private Report report() throws IOException {

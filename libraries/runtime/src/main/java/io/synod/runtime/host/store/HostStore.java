@@ -11,10 +11,12 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.files.Disk;
+import io.synod.files.StoreGuard;
 import io.synod.host.journal.Damage;
 import io.synod.host.journal.SharedJournal;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.monitor.StoreWatch;
 import io.synod.runtime.store.StoreCheck;
 import io.synod.storage.file.FileErrorMessages;
 import java.security.SecureRandom;
@@ -106,7 +108,20 @@ public final class HostStore implements AutoCloseable {
       store.close();
       throw e;
     }
+    store.startGuards();
     return store;
+  }
+
+  private void startGuards() {
+    stores.forEach(StoreWatch::start);
+    StoreGuard.of(main).ifPresent(guard -> guard.extendTo(directory.root()));
+    StoreGuard.over(disk, directory.root(), directory.identity()::endsWith);
+  }
+
+  /** Says if another program has deleted or replaced files. Does not block. */
+  public Optional<String> warning() {
+    return stores.stream().flatMap(store -> StoreGuard.of(store).stream())
+        .flatMap(guard -> guard.warning().stream()).reduce((cold, ofMain) -> ofMain);
   }
 
   /** The same for a conversion, whose copies no host may use. */

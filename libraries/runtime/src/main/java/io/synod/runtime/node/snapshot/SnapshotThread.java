@@ -84,7 +84,7 @@ public final class SnapshotThread implements SnapshotWorkers {
     }
     FilePool pool = FilePool.in(storage.filesDirectory().orElseThrow(() -> new StorageException(
         "the state machine keeps its state on disk, but the storage of this node has no directory"
-            + " for it: set synod.storage = file or rocksdb")), new OsDisk());
+            + " for it: set synod.storage = file or rocksdb")), new OsDisk()).guarded();
     return new StateOnDisk(onDisk, storage.snapshots(), pool,
         new FileCheck(pool, "synod-" + storage.identity().node()));
   }

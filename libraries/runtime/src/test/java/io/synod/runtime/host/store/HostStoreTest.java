@@ -275,7 +275,7 @@ class HostStoreTest {
     withARecordInTheColdJournal();
     Path segment = damagePromiseIn("cold");
     assertThatThrownBy(this::restart).hasMessageContainingAll(
-        segment.getFileName() + " is damaged", "host with an empty directory", "join again");
+        segment.getFileName() + " is damaged", "only if all groups serve", "join again");
   }
 
   @Test
