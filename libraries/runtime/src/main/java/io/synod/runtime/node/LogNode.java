@@ -20,6 +20,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
+import io.synod.files.StoreGuard;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.finding.Concerns;
@@ -184,6 +185,10 @@ final class LogNode implements NodeKind<Node> {
     concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
+    if (!threads.shared()) {
+      StoreGuard.of(storage())
+          .ifPresent(guard -> concerns.warning(guard::warning, "files", Long.MAX_VALUE));
+    }
   }
 
   @Override
@@ -243,8 +248,8 @@ final class LogNode implements NodeKind<Node> {
       throw new StorageException("a snapshot is missing in directory " + config.data() + ": the"
           + " journal there needs the one as of instance " + needed + " or a later one, but "
           + (newest.equals(InstanceId.NONE) ? "there is none" : "the newest is as of " + newest)
-          + ". Restore the file (snapshot-….snap); if it is gone, the disk counts as lost: start"
-          + " the node with an empty directory, as docs/repair.md says under 'Lost disk'");
+          + ". Restore the file (snapshot-….snap); if it is gone, keep the directory, which may"
+          + " have the last copy of the data, and see 'Damaged files' in docs/repair.md");
     }
   }
 

@@ -47,8 +47,8 @@ public final class StoreRefusedException extends RuntimeException {
   static StoreRefusedException oldCopy(NodeId self, NodeId peer, Incarnation store, String place) {
     return new StoreRefusedException("the data directory of " + self + " was rolled back: " + peer
         + " has seen a later state of store " + store + ". Promises and votes are missing here, so"
-        + " it must not vote. Put the latest directory back if it still exists; otherwise empty"
-        + " it, " + startOver(self, place), true);
+        + " it must not vote. Put the latest directory back if it still exists; otherwise, and only"
+        + " if the other members serve without it, move it away, " + startOver(self, place), true);
   }
 
   /** {@code peer} reports that the log of a quorum differs from this node's log. */
