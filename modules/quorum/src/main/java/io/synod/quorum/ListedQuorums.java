@@ -2,6 +2,7 @@ package io.synod.quorum;
 
 import io.synod.api.model.IntersectionCheck.DisjointPair;
 import io.synod.api.model.NodeId;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,8 @@ final class ListedQuorums extends AbstractQuorumSystem {
   private final List<SortedSet<NodeId>> reads;
   private final List<SortedSet<NodeId>> writes;
   private final List<int[]> positions;
+  private final BitSet[] readBits;
+  private final BitSet[] writeBits;
 
   ListedQuorums(
       List<NodeId> acceptors, List<SortedSet<NodeId>> reads, List<SortedSet<NodeId>> writes) {
@@ -21,6 +24,28 @@ final class ListedQuorums extends AbstractQuorumSystem {
     this.writes = List.copyOf(writes);
     this.positions = writes.stream()
         .map(set -> set.stream().mapToInt(acceptors::indexOf).toArray()).toList();
+    this.readBits = reads.stream().map(this::bits).toArray(BitSet[]::new);
+    this.writeBits = writes.stream().map(this::bits).toArray(BitSet[]::new);
+  }
+
+  private BitSet bits(Set<NodeId> some) {
+    BitSet bits = new BitSet();
+    for (int i = 0; i < acceptors().size(); i++) {
+      bits.set(i, some.contains(acceptors().get(i)));
+    }
+    return bits;
+  }
+
+  /** With bits, because a plan compares each set of acceptors with hundreds of listed ones. */
+  private boolean containsOneOf(BitSet[] listed, Set<NodeId> some) {
+    BitSet absent = bits(some);
+    absent.flip(0, acceptors().size());
+    for (BitSet set : listed) {
+      if (!set.intersects(absent)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** It is enough to compare the listed sets, because each quorum contains one of them. */
@@ -37,12 +62,12 @@ final class ListedQuorums extends AbstractQuorumSystem {
 
   @Override
   public boolean isReadQuorum(Set<NodeId> answered) {
-    return reads.stream().anyMatch(answered::containsAll);
+    return containsOneOf(readBits, answered);
   }
 
   @Override
   public boolean isWriteQuorum(Set<NodeId> voted) {
-    return writes.stream().anyMatch(voted::containsAll);
+    return containsOneOf(writeBits, voted);
   }
 
   @Override
