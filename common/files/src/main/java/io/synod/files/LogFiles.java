@@ -148,6 +148,28 @@ public final class LogFiles {
 
   /** Adds consecutive values. After a gap, the older ones are deleted. */
   void append(List<AppliedValue> values) throws IOException {
+    try {
+      write(values);
+    } catch (NoSuchFileException e) {
+      beginAgain(e);
+      write(values);
+    }
+  }
+
+  /** A deleted file only shortens the log, like a damaged one. */
+  private void beginAgain(NoSuchFileException missing) throws IOException {
+    Optional<StoreGuard> guard = StoreGuard.of(directory);
+    if (guard.isPresent()) {
+      guard.get().claim();
+    }
+    log.warn("the log file " + missing.getFile() + " was deleted while in use. The node begins its"
+        + " log files again" + ELSEWHERE);
+    deleteWhile(file -> true);
+    bytes = 0;
+    disk.created(directory);
+  }
+
+  private void write(List<AppliedValue> values) throws IOException {
     long from = values.get(0).instance().number();
     if (from != last + 1) {
       deleteWhile(file -> true);
@@ -179,8 +201,12 @@ public final class LogFiles {
   void force() throws IOException {
     forced = last;
     if (open().isPresent()) {
-      disk.force(open().get().path());
-      disk.forceDirectory(directory);
+      try {
+        disk.force(open().get().path());
+        disk.forceDirectory(directory);
+      } catch (NoSuchFileException e) {
+        beginAgain(e);
+      }
     }
   }
 

@@ -65,6 +65,15 @@ class LogFilesTest {
   }
 
   @Test
+  void aDeletedDirectoryOnlyShortensTheLog() throws IOException {
+    LogFiles log = append(open(0), 1, 2);
+    new OsDisk().deleteTree(store.resolve(LogFiles.NAME));
+    append(log, 3, 4).force();
+    assertThat(open(4).read(3, Integer.MAX_VALUE)).hasSize(2);
+    assertThat(warnings).singleElement().asString().contains("was deleted");
+  }
+
+  @Test
   void neitherSnapshotsNorRestartsAddFiles() throws IOException {
     for (int snapshot = 0; snapshot < 3; snapshot++) {
       append(open(snapshot), snapshot + 1, snapshot + 2).force();
