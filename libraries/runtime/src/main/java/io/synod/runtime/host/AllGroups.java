@@ -12,6 +12,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
 import io.synod.runtime.config.check.FrameLimit;
+import io.synod.runtime.host.backup.AbsentHosts;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.Comparisons;
@@ -53,6 +54,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
   private final Executor threads;
   private final Relay relay;
   private final KeptSnapshots kept;
+  private final AbsentHosts absent;
   /** The backups that other hosts are about to fetch from this one. */
   private final Map<String, InputStream> uploads = new ConcurrentHashMap<>();
   private final AtomicInteger restores = new AtomicInteger();
@@ -96,6 +98,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
     this.self = host.config().node();
     this.threads = Blocking.threads("synod-" + self + "-backup");
     this.kept = new KeptSnapshots(threads);
+    this.absent = new AbsentHosts(() -> host.known().hosts());
     long frame = FrameLimit.of(host.config().modules(), host.config().settings());
     this.relay = new Relay(
         (other, bytes) -> Blocking.await(host.<HostMessage.Answer>ask(
@@ -337,7 +340,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
     try (InputStream content = at(from, Task.UPLOAD, upload)) {
       Restoration group = Restoration.take(content);
       GroupRestore restore = new GroupRestore(host, group.name(), content);
-      Blocking.await(restore.start(header -> restore.as(group)));
+      Blocking.await(restore.start(header -> restore.as(group), absent::awaitReturn));
       return new ByteArrayInputStream(
           restore.warning(group).orElse("").getBytes(StandardCharsets.UTF_8));
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -35,6 +36,8 @@ import java.util.stream.IntStream;
  * backup is read once, as it arrives, so it needs no space of its own.
  */
 final class GroupRestore {
+  private static final int MAX_REPETITIONS = 3;
+
   private final HostProcess host;
   private final String name;
   private final InputStream stream;
@@ -47,7 +50,13 @@ final class GroupRestore {
 
   /** On a thread of its own, because the stream of the caller may be slow. */
   CompletionStage<GroupId> start(Function<StoredHeader, Administration.NewGroup> spec) {
-    return CompletableFuture.supplyAsync(() -> run(spec), host.groups().threads());
+    return start(spec, () -> false);
+  }
+
+  /** {@code again} may block, and says whether a refused creation is worth repeating. */
+  CompletionStage<GroupId> start(
+      Function<StoredHeader, Administration.NewGroup> spec, BooleanSupplier again) {
+    return CompletableFuture.supplyAsync(() -> run(spec, again), host.groups().threads());
   }
 
   Administration.NewGroup as(GroupSpec spec) {
@@ -175,7 +184,8 @@ final class GroupRestore {
     return variant.isEmpty() ? Variant.DEFAULT : variant;
   }
 
-  private GroupId run(Function<StoredHeader, Administration.NewGroup> chosen) {
+  private GroupId run(
+      Function<StoredHeader, Administration.NewGroup> chosen, BooleanSupplier again) {
     BackupReader reader;
     try {
       reader = BackupReader.open(stream);
@@ -186,9 +196,7 @@ final class GroupRestore {
     ReplicaParts parts = host.parts();
     GroupBackup backup = open(group.shapes().of(GroupSpec.MAX_COPIES, true), reader);
     parts.backups().put(group.token(), backup);
-    CompletableFuture<GroupId> created = host
-        .<GroupId>ask(request -> host.core().administration().create(group, request))
-        .toCompletableFuture();
+    CompletableFuture<GroupId> created = create(group, again, MAX_REPETITIONS);
     // The creation does not wait as long as a large backup may need.
     CompletableFuture<GroupId> ended = created.exceptionally(failure -> null);
     CompletableFuture.anyOf(ended, backup.written()).join();
@@ -202,6 +210,18 @@ final class GroupRestore {
     ended.join();
     return host.replica(name).thenApply(started -> written.group()).toCompletableFuture()
         .join();
+  }
+
+  /** A refusal has changed nothing. Its reason may be a host that is silent for a moment. */
+  private CompletableFuture<GroupId> create(
+      Administration.NewGroup group, BooleanSupplier again, int repetitions) {
+    return host.<GroupId>ask(request -> host.core().administration().create(group, request))
+        .toCompletableFuture().exceptionallyComposeAsync(failure -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          boolean refused = cause instanceof IllegalArgumentException;
+          return refused && repetitions > 0 && again.getAsBoolean()
+              ? create(group, again, repetitions - 1) : CompletableFuture.failedFuture(cause);
+        }, host.groups().threads());
   }
 
   private GroupBackup open(Shape shape, BackupReader reader) {

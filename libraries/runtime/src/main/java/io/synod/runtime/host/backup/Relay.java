@@ -40,7 +40,7 @@ public final class Relay implements AutoCloseable {
   static final long ABANDONED_NANOS = 30 * Durations.PATIENCE;
 
   /** For work that no other host can take over. It outlasts a long pause of a process. */
-  private static final long SILENCE_NANOS = Durations.SELDOM;
+  static final long SILENCE_NANOS = Durations.SELDOM;
 
   private final LongSupplier nanos;
 
