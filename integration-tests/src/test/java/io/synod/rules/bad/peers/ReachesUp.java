@@ -1,4 +1,4 @@
-package io.synod.rules.bad.retransmission;
+package io.synod.rules.bad.peers;
 
 import io.synod.rules.bad.runtime.HigherModule;
 
