@@ -23,8 +23,8 @@ import java.util.function.Predicate;
  */
 public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, NodeTraits node) {
 
-  /** The checks run on the loop, and their time grows with the square of this number. */
-  private static final int MAX_ACCEPTORS = 64;
+  /** The checks run on the loop, and their time grows with the square of the acceptors. */
+  private static final int MAX_ADDED = 64;
 
   /** For the first configuration of a cluster. */
   public Verdict judge(Configuration first) {
@@ -43,11 +43,11 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
 
   private Verdict judge(
       Optional<Configuration> before, Configuration wanted, Predicate<NodeId> answers) {
-    int acceptors = wanted.acceptors().size();
-    if (acceptors > MAX_ACCEPTORS && before.filter(
-        last -> acceptors > Suspension.lifted(last).acceptors().size()).isPresent()) {
-      return new Verdict(List.of("a change may lead to at most " + MAX_ACCEPTORS + " acceptors,"
-          + " not " + acceptors + ": append =learner to the other members"),
+    int added = before.map(Suspension::lifted)
+        .map(last -> wanted.acceptors().size() - last.acceptors().size()).orElse(0);
+    if (added > MAX_ADDED) {
+      return new Verdict(List.of("one change may add at most " + MAX_ADDED + " acceptors, not "
+          + added + ": append =learner to the others, or add them later"),
           Optional.empty(), List.of(), Optional.empty());
     }
     Optional<String> unusable = wanted.validationError()

@@ -80,6 +80,12 @@ class ConfigurationRulesTest {
     assertThat(tolerance.tolerates(Set.copyOf(members.subList(0, failures + 1)))).isFalse();
   }
 
+  @Test
+  void aChangeWithThousandsOfAcceptorsIsRefusedBeforeItsQuorumsAreChecked() {
+    assertThat(rules("").judge(of("aaa", "majority"), of("a".repeat(2_000), "unknown"), id -> true)
+        .refusals()).singleElement().asString().contains("at most 64 acceptors, not 1997");
+  }
+
   /** Nodes of different releases compare these numbers. */
   @ParameterizedTest
   @CsvSource({"aax, 2879644710", "aaaaaxxxx, 1036372458", "aaaaaaxxxx, 2623714591"})
