@@ -1,24 +1,52 @@
 package io.synod.host;
 
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.Liveness;
 import io.synod.reconfig.ChangeSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps an empty host from founding a second cluster. The id of a cluster of hosts is the origin of
  * its directory, which each heartbeat shows. A founder starts the master only if no such heartbeat
  * has come; otherwise it copies the directory, and joins like any host that has lost its disk.
+ *
+ * <p>If the others were down, a single founder has made a second cluster. It gives way when they
+ * call it. A host that calls only because of its file must not stop it, so that host also tells
+ * which address it has stored for the name, if any.
  */
 final class Bootstrap {
+  /** The number of the answer with a stored address. Earlier releases ignore it. */
+  private static final long UNASKED = 0;
+
   private final HostContext context;
   private final HostRecords records;
   private final HostPeers peers;
   private final long listensUntil;
+  private final Map<NodeId, Caller> callers = new TreeMap<>();
   /** It stays until a restart: that the others are down again does not make this host right. */
   private Optional<String> conflict = Optional.empty();
+
+  /** One run of a host of another cluster. */
+  private static final class Caller {
+    private final HostMessage.Heartbeat first;
+    private final long since;
+    private long beats;
+    private boolean meansAnother;
+
+    Caller(HostMessage.Heartbeat first, long since) {
+      this.first = first;
+      this.since = since;
+    }
+  }
 
   Bootstrap(HostContext context, HostRecords records, HostPeers peers) {
     this.context = context;
@@ -58,21 +86,72 @@ final class Bootstrap {
         && context.clock().nanos() - listensUntil >= 0;
   }
 
+  /** Goes with each round of heartbeats to the hosts that may be of another cluster. */
+  void tellStoredAddresses(BiConsumer<NodeId, HostMessage> network) {
+    peers.liveness().hosts().forEach((name, presence) -> {
+      Optional<PeerAddress> stored =
+          records.entries().host(name).map(host -> host.profile().address());
+      if (records.entries().origin() != 0 && !(presence instanceof Liveness.Up)
+          && stored.filter(at -> at.equals(context.founders().getOrDefault(name, at))).isEmpty()) {
+        network.accept(name, Calls.answer(UNASKED, HostMessage.Answer.Status.REFUSED,
+            stored.map(PeerAddress::toString).orElse("")));
+      }
+    });
+  }
+
+  /** A message, other than a heartbeat, of a host that is not known to be of this cluster. */
+  void onStranger(NodeId from, Message message) {
+    if (message instanceof HostMessage.Answer told && told.number() == UNASKED
+        && callers.containsKey(from)) {
+      callers.get(from).meansAnother =
+          !Calls.reason(told).equals(context.profile().address().toString());
+    }
+  }
+
   /** Called after each heartbeat; returns true once, when the replicas must stop. */
-  boolean findsConflict(NodeId caller) {
-    NodeId self = context.self();
-    if (conflict.isPresent() || !peers.isForeign(caller)
-        || !records.entries().hosts().stream().map(HostEntry::name).toList().equals(List.of(self))
-        || context.founders().size() > 1) {
+  boolean findsConflict(NodeId caller, HostMessage.Heartbeat beat) {
+    if (conflict.isPresent() || !peers.isForeign(caller) || !records.entries().hosts().stream()
+        .map(HostEntry::name).toList().equals(List.of(context.self()))) {
       return false;
     }
-    conflict = Optional.of(self + " is a cluster by itself, but " + caller + " of another cluster"
+    callers.keySet().removeIf(name -> !peers.isForeign(name));
+    callers.compute(caller, (name, known) -> known != null && known.first.run() == beat.run()
+        ? known : new Caller(beat, context.clock().nanos())).beats++;
+    conflict = asNewcomer(caller).or(() -> asEmptiedFounder(caller));
+    conflict.ifPresent(context.log()::warn);
+    return conflict.isPresent();
+  }
+
+  /** Its file names more hosts of that cluster than of its own. */
+  private Optional<String> asNewcomer(NodeId caller) {
+    NodeId self = context.self();
+    long named = context.founders().keySet().stream().filter(name -> callers.containsKey(name)
+        && callers.get(name).first.origin() == callers.get(caller).first.origin()
+        && !records.entries().isRemoved(name)).count();
+    return named <= (context.founders().containsKey(self) ? 1 : 0) ? Optional.empty()
+        : Optional.of(self + " is a cluster by itself, but its synod.members leads to " + caller
+            + " of another cluster with the same name, so it serves nothing. To join that cluster,"
+            + " start it with an empty directory. To keep its data, name only " + self
+            + " in synod.members, and restart it");
+  }
+
+  /** It has had the time to say otherwise. */
+  private boolean meansThisHost(Caller caller) {
+    return !caller.meansAnother && caller.beats >= HostPeers.BEATS_PER_TIMEOUT
+        && context.clock().nanos() - caller.since >= context.settings().nanos(HostSettings.TIMEOUT);
+  }
+
+  private Optional<String> asEmptiedFounder(NodeId caller) {
+    NodeId self = context.self();
+    if (!context.settings().get(ChangeSettings.BOOTSTRAP) || context.founders().size() > 1
+        || !meansThisHost(callers.get(caller))) {
+      return Optional.empty();
+    }
+    return Optional.of(self + " is a cluster by itself, but " + caller + " of another cluster"
         + " with the same name calls it. Probably " + self + " has lost its disk and bootstrapped a"
         + " second cluster, so it serves nothing. If so, stop it, move its directory away, and"
         + " start it with " + ChangeSettings.BOOTSTRAP.key() + " = false. If " + self
         + " has the right data, stop " + caller + " and restart " + self);
-    context.log().warn(conflict.get());
-    return true;
   }
 
   Optional<String> problem() {

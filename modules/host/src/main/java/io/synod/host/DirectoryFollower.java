@@ -28,7 +28,11 @@ final class DirectoryFollower {
   /** Asks only if a heartbeat has shown a later version, so an idle cluster asks nothing. */
   void check() {
     long known = records.entries().version();
-    fetch(peers.masters().stream().filter(master -> master.version() > known)
+    List<HostPeers.Master> masters = peers.masters();
+    // A replica that is ahead of the leader may come from a copy of the cluster.
+    long decided = masters.stream().filter(HostPeers.Master::leads)
+        .mapToLong(HostPeers.Master::version).max().orElse(Long.MAX_VALUE);
+    fetch(masters.stream().filter(master -> master.version() > known && master.version() <= decided)
         .map(HostPeers.Master::host).toList());
   }
 

@@ -67,6 +67,11 @@ public record HostContext(
       return Duration.ZERO;
     }
 
+    /** As {@code Transport.incompatibility}. */
+    default Optional<String> incompatibility(NodeId host) {
+      return Optional.empty();
+    }
+
     /** The host belongs to that cluster, and shows it in its handshakes. */
     default void joined(ClusterId cluster) {}
 

@@ -35,6 +35,7 @@ public final class HostCore {
   private final DiskWatch disk;
   private final HostPeers peers;
   private final Bootstrap bootstrap;
+  private final HostNames names;
   private final Calls calls;
   private final Registration registration;
   private final ClusterLevel level;
@@ -61,6 +62,7 @@ public final class HostCore {
     disk = new DiskWatch(context, records);
     peers = new HostPeers(context, records.entries(), this::send);
     bootstrap = new Bootstrap(context, records, peers);
+    names = new HostNames(context, records.entries());
     calls = new Calls(context, peers, records.entries(), this::send);
     registration = new Registration(context, records, calls, this::onRegistered);
     level = new ClusterLevel(context, records.entries(), calls, registration);
@@ -98,6 +100,7 @@ public final class HostCore {
     }
     peers.directoryChanged();
     level.start(records.mark().number() == 0);
+    names.start();
     registration.start();
     tick();
   }
@@ -117,6 +120,8 @@ public final class HostCore {
     checkSpace();
     announceMaster();
     peers.tick();
+    bootstrap.tellStoredAddresses(this::send);
+    names.check(peers.liveness(), registration.isConfirmed());
     calls.check();
     follower.tick();
     replicas.tick(interval);
@@ -140,16 +145,18 @@ public final class HostCore {
 
   /** A message of the host that the transport has authenticated. */
   public void onMessage(NodeId from, Message message) {
-    if (disk.hangs()) {
+    if (disk.hangs() || message instanceof HostMessage.Heartbeat b && !names.admits(from, b)) {
       return;
     } else if (message instanceof HostMessage.Heartbeat m) {
       peers.onHeartbeat(from, m);
-      if (bootstrap.findsConflict(from)) {
+      if (bootstrap.findsConflict(from, m)) {
         stopReplicas();
       }
       follower.check();
     } else if (peers.heard(from, message)) {
       route(from, message);
+    } else {
+      bootstrap.onStranger(from, message);
     }
   }
 
@@ -277,10 +284,10 @@ public final class HostCore {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
         .max(Comparator.comparing(LocalReplica::hasState)
             .thenComparing(replica -> replica.lastReport().hasLeader()));
-    if (best.isPresent() && best.get().afterRestart(() -> replica(group, request))) {
+    Optional<HostContext.Running> loop = best.flatMap(replicas::need);
+    if (best.isPresent() && best.get().afterStart(() -> replica(group, request))) {
       return;
     }
-    Optional<HostContext.Running> loop = best.flatMap(replicas::need);
     if (bootstrap.problem().isPresent()) {
       request.failed(new IllegalStateException(bootstrap.problem().get()));
     } else if (best.isEmpty() || loop.isPresent()) {
@@ -297,11 +304,11 @@ public final class HostCore {
     // A host that its master has confirmed is not the stranger, and stays in service.
     List<String> problems =
         new ArrayList<>(registration.isConfirmed() ? List.of() : peers.strangers());
-    bootstrap.problem().or(disk::problem).or(registration::problem)
+    names.problem().or(bootstrap::problem).or(disk::problem).or(registration::problem)
         .or(() -> shortage.map(why -> "this host rejects writes, and still serves reads: " + why))
         .ifPresent(problems::add);
     new Overviews(context.environment(), records.entries(), judge, readiness)
-        .collect(peers, calls, problems, then);
+        .collect(peers, calls, problems, view -> then.accept(names.addTo(view)));
   }
 
   /** What the replicas ask for. */

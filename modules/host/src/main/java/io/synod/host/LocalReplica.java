@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** One replica of this host, as the host's loop sees it, and the link through which it answers. */
@@ -67,6 +68,9 @@ final class LocalReplica implements ReplicaPlan.Link {
   private sealed interface Stage {}
 
   private record Waiting() implements Stage {}
+
+  /** It is new, and starts when its incarnation is on disk. {@code waiting} runs then. */
+  private record Recording(Runnable start, List<Runnable> waiting) implements Stage {}
 
   private record Started(HostContext.Running loop) implements Stage {}
 
@@ -130,18 +134,30 @@ final class LocalReplica implements ReplicaPlan.Link {
     return stage instanceof Started started ? Optional.of(started.loop()) : Optional.empty();
   }
 
-  void start(Incarnation incarnation, boolean fresh, int level, Optional<StateMachine> master) {
+  /** A replica reaches passive acceptors without this link, so it cannot be kept silent. */
+  void start(
+      Incarnation incarnation, boolean fresh, IntSupplier level, Optional<StateMachine> master) {
     report = ReplicaReport.STARTING;
-    startedWith = group.shapeOf(copy);
     held = fresh ? Optional.of(new ArrayList<>()) : Optional.empty();
-    stage = new Started(context.environment()
-        .start(new ReplicaPlan(group, copy, incarnation, fresh, level, master, this)));
+    Runnable start = () -> {
+      startedWith = group.shapeOf(copy);
+      enter(new Started(context.environment().start(
+          new ReplicaPlan(group, copy, incarnation, fresh, level.getAsInt(), master, this))));
+    };
+    if (fresh && !(group.founding().passives().isEmpty() && group.shape().passives().isEmpty())) {
+      stage = new Recording(start, new ArrayList<>());
+    } else {
+      start.run();
+    }
   }
 
   /** Peers accept only the first incarnation that they meet, so a crash must not lose it. */
   void recorded() {
     held.ifPresent(waiting -> owner.send(this, waiting));
     held = Optional.empty();
+    if (stage instanceof Recording recording) {
+      recording.start().run();
+    }
   }
 
   void assign(GroupEntry newer) {
@@ -162,9 +178,10 @@ final class LocalReplica implements ReplicaPlan.Link {
     return !group.shapeOf(copy).startsLike(startedWith);
   }
 
-  /** Returns false, and drops the task, unless the replica is restarting. */
-  boolean afterRestart(Runnable task) {
-    return stage instanceof Restarting restarting && restarting.waiting().add(task);
+  /** Returns false, and drops the task, unless the replica is about to start. */
+  boolean afterStart(Runnable task) {
+    return stage instanceof Restarting restarting && restarting.waiting().add(task)
+        || stage instanceof Recording recording && recording.waiting().add(task);
   }
 
   @Override
@@ -178,6 +195,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   private void enter(Stage next) {
     if (stage instanceof Restarting restarting) {
       restarting.waiting().forEach(context.environment()::post);
+    } else if (stage instanceof Recording recording) {
+      recording.waiting().forEach(context.environment()::post);
     }
     stage = next;
   }

@@ -166,7 +166,7 @@ final class ReplicaTable {
       waiting.remove(replica);
       awaited.remove(replica);
       startedAt.put(replica, context.clock().nanos());
-      replica.start(records.created().get(number).incarnation(), fresh, records.entries().level(),
+      replica.start(records.created().get(number).incarnation(), fresh, records.entries()::level,
           replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
     }
     return replica.running();

@@ -142,7 +142,7 @@ public final class NodeCore implements MessageHandler {
     concerns.behind(rebuild::problem);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
     peers.absent().reportTo(concerns);
-    concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
+    concerns.warning(store::warning, "no stranger calls this node any more");
     around.concerns().accept(concerns);
     settings.reportTo(concerns);
     concerns.warning(peers.addresses()::warning, "the stored addresses are right again");

@@ -307,6 +307,39 @@ class ClusterIdTest {
     assertThat(node("n1").start().submit()).isInstanceOf(Outcome.Applied.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSingleNodeThatIsNoEmptiedFounderOnlyWarnsOfItsCallers(boolean bootstrap) {
+    foundWith(bootstrap ? 3 : 1);
+    grow(bootstrap ? new String[0] : new String[] {"n2", "n3"});
+    List<Node> callers = List.of(node("n2"), node("n3"));
+    foundWith(1);
+    node("n1").start(bootstrap ? Settings.DEFAULTS : NO_BOOTSTRAP);
+    callers.forEach(Node::start);
+    run(5_000);
+
+    assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
+    assertThat(node("n1").status().warning().orElseThrow()).contains("another cluster");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, n7", "3, n7", "3, n3"})
+  void anIdleClusterIgnoresTheEraOfItsCopy(int nodes, String caller) {
+    foundWith(nodes);
+    Map<String, Node> originals = new TreeMap<>(running);
+    originals.values().forEach(node -> new Node(node).start());
+    run(3_000);
+    grow("n7", "n8");
+    originals.put(caller, node(caller));
+    running.clear();
+    running.putAll(originals);
+    run(8_000);
+
+    assertThat(node("n1").status().era()).isEqualTo(Era.ZERO);
+    assertThat(node("n1").status().warning().orElseThrow()).contains(caller, "a copy");
+    assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
   @Test
   void theKeyForbidsFoundingOnly() {
     foundWith(1);

@@ -10,10 +10,12 @@ import java.util.function.Supplier;
 public final class Admission {
   private final Plugins.LocalEndpoint endpoint;
   private final Supplier<ClusterId> cluster;
+  private final NameHolders names;
   private volatile Set<String> known = Set.of();
   private volatile boolean listensToAll;
 
-  public Admission(Plugins.LocalEndpoint endpoint, Supplier<ClusterId> cluster) {
+  public Admission(Plugins.LocalEndpoint endpoint, Supplier<ClusterId> cluster, NameHolders names) {
+    this.names = names;
     this.endpoint = endpoint;
     this.cluster = cluster;
   }
@@ -61,9 +63,18 @@ public final class Admission {
         + endpoint.self() + " knows: add it with 'synod members add', or switch it off";
   }
 
+  /** Why a node that has proven its name is refused all the same; empty if it is not. */
+  public String refusalOfNamesake(Handshake.Hello hello) {
+    return names.refusal(hello).orElse("");
+  }
+
+  public NameHolders names() {
+    return names;
+  }
+
   /** The answer of this node; an empty refusal accepts the connection. */
   public Handshake.Answer answer(int version, int maxFrame, String refusal) {
     return new Handshake.Answer(version, endpoint.incarnation().number(), maxFrame,
-        endpoint.self().name(), refusal, Optional.of(cluster.get()));
+        endpoint.self().name(), refusal, Optional.of(cluster.get()), names.run());
   }
 }

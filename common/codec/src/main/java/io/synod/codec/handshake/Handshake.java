@@ -5,6 +5,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.transport.NameClash;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -44,16 +45,17 @@ public final class Handshake {
    * @param release its name, for messages
    * @param clusterId unknown for a client, and for a release before log format 4
    * @param side whether this is a further connection of a peer, which replaces no usual one
+   * @param run see {@link NameHolders}; 0 for a client, and for earlier releases
    */
   public record Hello(
       int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
-      String cluster, String id, String release, ClusterId clusterId, boolean side) {
+      String cluster, String id, String release, ClusterId clusterId, boolean side, long run) {
     /** The first frame of this release, without the id of a cluster. */
     public Hello(
         int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
         String cluster, String id) {
       this(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id,
-          Release.current().toString(), ClusterId.NONE, false);
+          Release.current().toString(), ClusterId.NONE, false, 0);
     }
 
     /** With its length in front. */
@@ -64,19 +66,21 @@ public final class Handshake {
       put(frame, id);
       put(frame, release);
       frame.putLong(clusterId.number());
-      return end(side ? frame.put(SIDE) : frame);
+      return end(side || run != 0 ? frame.put(side ? SIDE : 0).putLong(run) : frame);
     }
 
     /** The same for a side connection. */
     public Hello aside() {
       return new Hello(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id, release,
-          clusterId, true);
+          clusterId, true, run);
     }
 
     /** The first frame of a node of this release. */
-    public static Hello ofPeer(Plugins.LocalEndpoint caller, int maxFrame, ClusterId clusterId) {
+    public static Hello ofPeer(
+        Plugins.LocalEndpoint caller, int maxFrame, ClusterId clusterId, long run) {
       return new Hello(MIN_VERSION, MAX_VERSION, false, caller.incarnation().number(), maxFrame,
-          caller.cluster(), caller.self().name(), Release.current().toString(), clusterId, false);
+          caller.cluster(), caller.self().name(), Release.current().toString(), clusterId, false,
+          run);
     }
 
     public static Hello read(ByteBuffer bytes) {
@@ -86,7 +90,7 @@ public final class Handshake {
             bytes.get(), bytes.get(), bytes.get() != 0, bytes.getLong(), readMaxFrame(bytes),
             text(bytes), text(bytes), readRelease(bytes),
             readClusterId(bytes).orElse(ClusterId.NONE),
-            bytes.hasRemaining() && bytes.get() == SIDE);
+            bytes.hasRemaining() && bytes.get() == SIDE, readRun(bytes));
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }
@@ -98,12 +102,13 @@ public final class Handshake {
    *
    * @param maxFrame the largest frame that it accepts
    * @param clusterId empty for a release before log format 4
+   * @param run see {@link NameHolders}; 0 for earlier releases
    */
   public record Answer(int version, long incarnation, int maxFrame, String id, String refusal,
-      Optional<ClusterId> clusterId) {
+      Optional<ClusterId> clusterId, long run) {
     /** The answer of this release, without the id of a cluster. */
     public Answer(int version, long incarnation, int maxFrame, String id, String refusal) {
-      this(version, incarnation, maxFrame, id, refusal, Optional.of(ClusterId.NONE));
+      this(version, incarnation, maxFrame, id, refusal, Optional.of(ClusterId.NONE), 0);
     }
 
     /** A refusal that tells nothing about the node. */
@@ -122,7 +127,9 @@ public final class Handshake {
             + Feature.CLUSTER_ID.level() + ", which this cluster uses: upgrade it");
       }
       return clusterId.filter(callers::contradicts)
-          .map(its -> otherCluster(listener, its, caller.name(), callers));
+          .map(its -> otherCluster(listener, its, caller.name(), callers))
+          .or(() -> Optional.of(NameClash.OWN_NAME.text(listener, caller.name()))
+              .filter(any -> id.equals(listener.name()) && NameClash.OWN_NAME.isIn(refusal)));
     }
 
     /** With its length in front. */
@@ -131,7 +138,7 @@ public final class Handshake {
       put(frame, id);
       put(frame, refusal);
       clusterId.ifPresent(known -> frame.putLong(known.number()));
-      return end(frame);
+      return end(run == 0 ? frame : frame.putLong(run));
     }
 
     public static Answer read(ByteBuffer bytes) {
@@ -139,7 +146,7 @@ public final class Handshake {
       try {
         return new Answer(
             bytes.get(), bytes.getLong(), readMaxFrame(bytes), text(bytes), text(bytes),
-            readClusterId(bytes));
+            readClusterId(bytes), readRun(bytes));
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }
@@ -176,6 +183,10 @@ public final class Handshake {
   private static Optional<ClusterId> readClusterId(ByteBuffer bytes) {
     return bytes.remaining() < Long.BYTES ? Optional.empty()
         : Optional.of(new ClusterId(bytes.getLong()));
+  }
+
+  private static long readRun(ByteBuffer bytes) {
+    return bytes.remaining() < Long.BYTES ? 0 : bytes.getLong();
   }
 
   private static int readMaxFrame(ByteBuffer bytes) {

@@ -226,6 +226,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public Optional<String> incompatibility(NodeId peer) {
+    return transport.incompatibility(peer);
+  }
+
+  @Override
   public void publish(Liveness hosts) {
     liveness = hosts;
   }

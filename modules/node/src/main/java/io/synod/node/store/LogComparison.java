@@ -296,7 +296,7 @@ final class LogComparison {
   }
 
   /** This node and all reachable nodes that have the same log up to that instance. */
-  private Set<NodeId> side(InstanceId at) {
+  Set<NodeId> side(InstanceId at) {
     Set<NodeId> side = new TreeSet<>();
     side.add(context.self());
     peers.forEach((id, peer) -> {

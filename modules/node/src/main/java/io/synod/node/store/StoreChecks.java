@@ -44,6 +44,7 @@ public final class StoreChecks {
   private final PeerStores stores;
   private final Landmarks landmarks;
   private final LogComparison logs;
+  private final ForeignEras eras;
   private final RestartCheck restart;
   private final LostStoreNotifier losses;
   private final Strangers strangers;
@@ -73,9 +74,11 @@ public final class StoreChecks {
         context.self(), configurations, layers.acceptor(), layers.broadcast(), layers.snapshots());
     this.landmarks = new Landmarks(context, layers.broadcast(), log);
     this.logs = new LogComparison(context, configurations, log, landmarks, starts, stores, results);
-    this.restart = new RestartCheck(
-        context, contents, starts, stores, logs, passives, network::willAnswer, results);
-    this.strangers = new Strangers(context, configurations, layers.quorums(), results);
+    this.eras = new ForeignEras(layers, logs, () -> status() instanceof StoreStatus.Voting);
+    this.strangers = new Strangers(context, configurations, layers.quorums(), network, results);
+    // A copy of a running node must not go on alone, or record its start at a witness.
+    this.restart = new RestartCheck(context, contents, starts, stores, logs, passives,
+        peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), results);
     Recognition recognition = new Recognition(context, contents, log, stores, newStore);
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
@@ -92,6 +95,7 @@ public final class StoreChecks {
 
   /** Starts the checks after all records are replayed. */
   public void start(boolean freshStore, long epoch) {
+    strangers.start();
     if (layers.stable() && layers.durable()) {
       restart.start(freshStore, epoch);
       logs.start();
@@ -143,6 +147,9 @@ public final class StoreChecks {
 
   /** Whether the log of that node is equal to this one; until that is known, the message waits. */
   public boolean accepts(NodeId from, Message message) {
+    if (!from.equals(context.self()) && eras.holdsBack(from, message)) {
+      return false;
+    }
     boolean joins = message instanceof RegisterMessage.Prepare
         || message instanceof RegisterMessage.StartBallot
         || message instanceof BroadcastMessage.FetchDecisions || passesEra(from, message)
@@ -325,6 +332,11 @@ public final class StoreChecks {
 
   public ClusterCheck cluster() {
     return cluster;
+  }
+
+  /** About processes that call this node, but do not belong to its cluster. */
+  public Optional<String> warning() {
+    return strangers.warning().or(eras::warning);
   }
 
   public Strangers strangers() {

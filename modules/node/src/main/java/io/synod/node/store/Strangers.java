@@ -13,6 +13,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.MemberText;
+import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.CheckResult.Reason;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ import java.util.function.Function;
 /**
  * The nodes of other clusters that call this one, and what follows for it. Among several members a
  * stranger is only a member that is down. But a node without a quorum of its own cluster may be the
- * stranger itself, and so may the only member of a cluster. These serve nothing, not even stale
- * reads.
+ * stranger itself, and so may the only member of a cluster ({@link SecondCluster}). These serve
+ * nothing, not even stale reads. Nor does a node whose name another process has.
  */
 public final class Strangers {
   /** Names come from the network, so their number needs a limit. */
@@ -37,6 +38,8 @@ public final class Strangers {
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
   private final NodeId self;
+  private final SecondCluster second;
+  private final Namesakes namesakes;
   private final Consumer<StoreEvent> events;
   private final Map<NodeId, Stranger> strangers = new TreeMap<>();
   /** Empty nodes that take themselves for initial members; each is logged once. */
@@ -44,11 +47,15 @@ public final class Strangers {
   /** It stays until a restart: that the others are down again does not make this node right. */
   private Optional<String> secondCluster = Optional.empty();
   private Optional<String> problem = Optional.empty();
+  private boolean hasHeardPeer;
 
   private record Stranger(String reason, long heardNanos, boolean countsOnThisNode) {}
 
   Strangers(NodeContext context, ConfigurationSource configurations,
-      Function<Configuration, QuorumSystem> quorums, Consumer<StoreEvent> events) {
+      Function<Configuration, QuorumSystem> quorums, PeerNetwork network,
+      Consumer<StoreEvent> events) {
+    this.second = new SecondCluster(context, configurations, network);
+    this.namesakes = new Namesakes(configurations, network);
     this.context = context;
     this.configurations = configurations;
     this.quorums = quorums;
@@ -56,8 +63,19 @@ public final class Strangers {
     this.events = events;
   }
 
+  void start() {
+    second.start();
+  }
+
+  /** Whether that member runs, but takes another process for this node. */
+  boolean isRefusedBy(NodeId peer) {
+    return namesakes.refusals().containsKey(peer);
+  }
+
   /** A message of that node was of this cluster. */
   void belongs(NodeId node) {
+    namesakes.heard(node);
+    hasHeardPeer = true;
     if (strangers.remove(node) != null) {
       judge();
     }
@@ -85,7 +103,7 @@ public final class Strangers {
         || message instanceof LogState state && !state.answer()
         || strangers.containsKey(from) && strangers.get(from).countsOnThisNode();
     strangers.put(from, new Stranger(reason, context.clock().nanos(), countsOnThisNode));
-    if (countsOnThisNode && secondCluster.isEmpty() && active().ids().equals(List.of(self))) {
+    if (countsOnThisNode && secondCluster.isEmpty() && second.isShownBy(message)) {
       secondCluster = Optional.of(self + " is a cluster by itself, but is called as a member: "
           + reason + ". Probably " + self + " has lost its disk and bootstrapped a second cluster,"
           + " so it serves nothing. If so, stop it, move its data directory away, and see 'Lost"
@@ -104,11 +122,16 @@ public final class Strangers {
   }
 
   private void judge() {
-    Optional<String> now = secondCluster.or(this::outnumbered);
+    Optional<String> now = secondCluster.or(this::outnumbered).or(this::nameTaken);
     if (!now.equals(problem)) {
       problem = now;
       events.accept(new StoreEvent.ConflictChanged());
     }
+  }
+
+  /** Peers send to the address of the member, so the one that hears them is no newcomer. */
+  private Optional<String> nameTaken() {
+    return hasHeardPeer ? Optional.empty() : namesakes.refusals().values().stream().findFirst();
   }
 
   private Optional<String> outnumbered() {
@@ -136,14 +159,14 @@ public final class Strangers {
     return problem;
   }
 
-  /** About strangers that are no members here, but call this node as a member of theirs. */
-  public Optional<String> warning() {
+  /** About strangers that call this node as a member of theirs, or under the name of a member. */
+  Optional<String> warning() {
     return strangers.entrySet().stream().filter(each -> secondCluster.isEmpty()
         && each.getValue().countsOnThisNode() && active().member(each.getKey()).isEmpty())
         .findFirst().map(each -> self + " is called as a member: " + each.getValue().reason()
             + ". If " + MemberText.names(active().ids()) + " have lost their disks, they are a"
             + " second cluster: see 'A second cluster' in docs/repair.md. Otherwise stop "
-            + each.getKey());
+            + each.getKey()).or(() -> problem.isEmpty() ? namesakes.warning() : Optional.empty());
   }
 
   /** A node that may have founded a second cluster must not lead it. */

@@ -35,6 +35,11 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   }
 
   @Override
+  public Optional<String> incompatibility(NodeId peer) {
+    return inner.incompatibility(peer);
+  }
+
+  @Override
   public void publish(Liveness hosts) {
     inner.publish(hosts);
   }

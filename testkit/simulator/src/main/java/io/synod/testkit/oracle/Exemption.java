@@ -29,8 +29,6 @@ public enum Exemption {
   LEADER_OF_LATE_MEMBER,
   /** The common election of a swap ends after the last fault, which may change the leader. */
   LEADER_IN_SWAP,
-  /** A cluster of one node may stop serving when another cluster calls that node as a member. */
-  SINGLE_NODE_CALLED,
   /** Two reads of the register are not compared, because read quorums need not intersect. */
   DISJOINT_READS,
   /** A read under a lease may be stale, because clocks exceed their bound. */

@@ -171,7 +171,7 @@ public enum FaultKind {
   FORCED_CLUSTER,
   /** A cluster has grown from one node, which starts again with an empty disk. */
   EMPTIED_FOUNDER,
-  /** A member starts with its directory from another cluster of the same name. */
+  /** A member starts with the directory of another cluster, and a newcomer beside the members. */
   WRONG_DIRECTORY,
   /** A member of the running cluster starts with a restored backup. */
   WRONG_BACKUP,

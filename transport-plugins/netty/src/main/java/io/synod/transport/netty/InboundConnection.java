@@ -94,7 +94,7 @@ final class InboundConnection extends FrameReader {
   private void refuseOld(ChannelHandlerContext ctx, OldHandshake old) {
     Handshake.Hello hello = new Handshake.Hello(OldHandshake.VERSION, OldHandshake.VERSION,
         old.client(), 0, Handshake.MAX_FRAME, old.cluster(), old.id(), OldHandshake.RELEASE,
-        ClusterId.NONE, false);
+        ClusterId.NONE, false, 0);
     Handshake.Answer answer = inboundConnections.answer(hello, Optional.empty());
     refuse(ctx, caller(hello, answer), answer.refusal(),
         OldHandshake.refusal(answer.id(), answer.refusal()));

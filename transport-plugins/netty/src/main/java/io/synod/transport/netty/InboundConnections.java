@@ -1,7 +1,6 @@
 package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
-import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,8 +62,8 @@ final class InboundConnections {
   InboundConnections(
       Plugins.LocalEndpoint endpoint, NettyLimits limits, Transport.PeerReceiver peers,
       ClientReceiver clients, RateLimitedLog log, Set<String> known, Policy policy,
-      Supplier<ClusterId> cluster) {
-    this.admission = new Admission(endpoint, cluster);
+      Admission admission) {
+    this.admission = admission;
     this.policy = policy;
     this.endpoint = endpoint;
     this.limits = limits;
@@ -157,6 +155,9 @@ final class InboundConnections {
     if (refusal.isEmpty()) {
       refusal = caller.map(certificate -> refusal(hello, certificate)).orElse("");
     }
+    if (refusal.isEmpty() && !hello.client()) {
+      refusal = admission.refusalOfNamesake(hello);
+    }
     if (refusal.isEmpty() && hello.client() && !clientCount.take()) {
       refusal = clientCount.refusal(NettySettings.MAX_CONNECTIONS.key() + " = "
           + limits.maxConnections() + " clients are connected already");
@@ -237,13 +238,17 @@ final class InboundConnections {
     PeerCall other = tableOf(call).putIfAbsent(id, call);
     if (other != null) {
       if (other.number() > call.number()
-          || !admission.refusalOfPeer(call.hello(), true).isEmpty()) {
+          || !admission.refusalOfPeer(call.hello(), true).isEmpty()
+          || !admission.refusalOfNamesake(call.hello()).isEmpty()) {
         return false;
       }
       if (!tableOf(call).replace(id, other, call)) {
         return peerIn(call);
       }
       other.channel().close();
+    }
+    if (!call.hello().side()) {
+      admission.names().calledBy(call.hello(), call.channel()::isActive);
     }
     // If the set of peers changed after the handshake was checked, that change has not closed this
     // channel.

@@ -20,6 +20,8 @@ import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.Transport.PeerReceiver;
 import io.synod.api.transport.TransportException;
+import io.synod.codec.handshake.Admission;
+import io.synod.codec.handshake.NameHolders;
 import io.synod.security.Keys;
 import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -52,6 +55,7 @@ final class NettyTransport implements Transport {
 
   private final Plugins.LocalEndpoint endpoint;
   private final Supplier<ClusterId> cluster;
+  private final NameHolders names;
   private final NettyLimits limits;
   private final Optional<Keys> keys;
   private final InboundConnections.Policy policy;
@@ -87,8 +91,11 @@ final class NettyTransport implements Transport {
     this.outbound = loops.any();
     MessageCodec codec = codecs.get();
     this.cluster = codec::cluster;
+    this.names = new NameHolders(
+        endpoint.self(), ThreadLocalRandom.current().nextLong() | 1, cluster, System::nanoTime,
+        settings.get(NettySettings.IDLE_TIMEOUT).plus(settings.get(NettySettings.PING_INTERVAL)));
     this.encoder = new BatchEncoder(codec, ByteBufAllocator.DEFAULT);
-    this.sides = new SideConnections(loops, cluster, this::connection);
+    this.sides = new SideConnections(loops, cluster, names, this::connection);
     this.listening = endpoint.listen();
   }
 
@@ -104,8 +111,8 @@ final class NettyTransport implements Transport {
 
   @Override
   public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
-    InboundConnections opening =
-        new InboundConnections(endpoint, limits, peers, clients, log, known, policy, cluster);
+    InboundConnections opening = new InboundConnections(endpoint, limits, peers, clients, log,
+        known, policy, new Admission(endpoint, cluster, names));
     Optional<TlsPort> tls = keys.map(own -> new TlsPort(own, Keys::server, true));
     ServerBootstrap bootstrap = new ServerBootstrap().group(loops.group())
         .channel(Sockets.listening())
@@ -187,6 +194,11 @@ final class NettyTransport implements Transport {
     @Override
     public ClusterId cluster() {
       return cluster.get();
+    }
+
+    @Override
+    public NameHolders names() {
+      return names;
     }
 
     @Override
@@ -302,7 +314,8 @@ final class NettyTransport implements Transport {
   @Override
   public Optional<String> incompatibility(NodeId peer) {
     return Optional.ofNullable(inboundConnections).flatMap(all -> all.incompatibility(peer))
-        .or(() -> Optional.ofNullable(outboxes.get(peer)).flatMap(to -> to.line().mismatch()));
+        .or(() -> Optional.ofNullable(outboxes.get(peer)).flatMap(to -> to.line().mismatch()))
+        .or(() -> names.warning(peer));
   }
 
   @Override

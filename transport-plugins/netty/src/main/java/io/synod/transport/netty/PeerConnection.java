@@ -9,6 +9,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.MessageCodec.MalformedException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Handshake;
+import io.synod.codec.handshake.NameHolders;
 import io.synod.security.TlsMode;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -49,6 +50,8 @@ final class PeerConnection {
   interface Listener {
     /** The id that this node shows. */
     ClusterId cluster();
+
+    NameHolders names();
 
     /** Whether this is one of the {@link SideConnections}. */
     default boolean isSide() {
@@ -179,8 +182,8 @@ final class PeerConnection {
     state = State.CONNECTING;
     takes = true;
     Call call = new Call(address, tlsFailure);
-    Handshake.Hello usual =
-        Handshake.Hello.ofPeer(endpoint, connector.limits().maxFrame(), listener.cluster());
+    Handshake.Hello usual = Handshake.Hello.ofPeer(
+        endpoint, connector.limits().maxFrame(), listener.cluster(), listener.names().run());
     Handshake.Hello hello = listener.isSide() ? usual.aside() : usual;
     through.dial(address, attempt++, loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
@@ -286,6 +289,9 @@ final class PeerConnection {
       maxFrame = Math.min(connector.limits().maxFrame(), answer.maxFrame());
       state = State.CONNECTED;
       mismatch = otherCluster;
+      if (!listener.isSide()) {
+        listener.names().reached(answer, channel::isActive);
+      }
       tlsFailure.ifPresent(why ->
           log.warn("plain", peer, "sends to " + peer + " at " + called + " without TLS: " + why));
       backoff.reset();

@@ -6,6 +6,7 @@ import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
+import io.synod.codec.handshake.NameHolders;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,6 +22,7 @@ final class SideConnections implements PeerConnection.Listener {
   private final EventLoop loop;
   private final Supplier<ClusterId> cluster;
   private final Factory factory;
+  private final NameHolders names;
   /** Only {@link #loop} uses these two. */
   private final Map<NodeId, PeerConnection> lines = new HashMap<>();
   private Map<NodeId, PeerAddress> addresses = Map.of();
@@ -30,7 +32,9 @@ final class SideConnections implements PeerConnection.Listener {
         NodeId peer, PeerAddress address, EventLoop loop, PeerConnection.Listener listener);
   }
 
-  SideConnections(EventLoops loops, Supplier<ClusterId> cluster, Factory factory) {
+  SideConnections(
+      EventLoops loops, Supplier<ClusterId> cluster, NameHolders names, Factory factory) {
+    this.names = names;
     this.loops = loops;
     this.loop = loops.any();
     this.cluster = cluster;
@@ -73,6 +77,11 @@ final class SideConnections implements PeerConnection.Listener {
   @Override
   public ClusterId cluster() {
     return cluster.get();
+  }
+
+  @Override
+  public NameHolders names() {
+    return names;
   }
 
   @Override

@@ -45,7 +45,7 @@ class ClusterIdHandshakeTest {
 
   private static String refusal(RawPeer caller, long id) throws IOException {
     caller.say(
-        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id), false)
+        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id), false, 0)
             .frame());
     return caller.answer().refusal();
   }

@@ -151,7 +151,7 @@ class HostileConnectionsTest {
   void theCommonProtocolVersionIsUsed() throws Exception {
     try (RawPeer raw = new RawPeer(n1.address())) {
       raw.say(RawPeer.hello(1, 9, false, "c", "raw"));
-      assertThat(raw.answer())
+      assertThat(raw.answer()).usingRecursiveComparison().ignoringFields("run")
           .isEqualTo(new Handshake.Answer(1, "n1".hashCode(), 64 << 20, "n1", ""));
     }
   }

@@ -59,7 +59,7 @@ class OtherReleaseTest {
 
   private static byte[] later(String release) {
     return 
-        new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release, ClusterId.NONE, false)
+        new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release, ClusterId.NONE, false, 0)
             .frame();
   }
 

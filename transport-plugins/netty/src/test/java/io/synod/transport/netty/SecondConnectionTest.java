@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.synod.api.message.ReplicationMessage.ReadIndex;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.codec.handshake.Handshake;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.TransportNode;
 import java.io.IOException;
@@ -49,16 +51,29 @@ class SecondConnectionTest {
 
   @Test
   void aSideConnectionNeedsNoLoopAndReplacesNothing() throws Exception {
-    try (RawPeer usual = call(); TransportNode n2 = TransportNode.start(new NettyTransportPlugin(),
+    try (TransportNode n2 = TransportNode.start(new NettyTransportPlugin(),
         "c", "n2", new PeerAddress("127.0.0.1", 0), Settings.DEFAULTS)) {
-      delivers(usual, 1);
       n2.knows(n1);
+      n2.send(n1.id(), new ReadIndex(1));
+      assertThat(n1.next().message()).isEqualTo(new ReadIndex(1));
       n2.busyWith(() -> {
         n2.sendAside(n1.id(), new ReadIndex(2));
         assertThatCode(() -> assertThat(n1.next().message()).isEqualTo(new ReadIndex(2)))
             .doesNotThrowAnyException();
       });
-      delivers(usual, 3);
+      n1.sendAhead(N2, new ReadIndex(3)); // n2 reads that only from its usual connection
+      assertThat(n2.next().message()).isEqualTo(new ReadIndex(3));
+    }
+  }
+
+  @Test
+  void anotherProcessDoesNotReplaceThePeerWithItsName() throws Exception {
+    try (RawPeer peer = call(); RawPeer copy = new RawPeer(n1.address())) {
+      delivers(peer, 1);
+      copy.say(new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", ClusterId.NONE, false,
+          7).frame());
+      assertThat(copy.answer().refusal()).contains("another process named n2");
+      delivers(peer, 2);
     }
   }
 

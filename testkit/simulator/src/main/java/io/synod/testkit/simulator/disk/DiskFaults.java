@@ -18,6 +18,7 @@ public final class DiskFaults {
   private double hanging;
   private double failingSnapshots;
   private boolean scattered;
+  private boolean losesAll;
   private boolean torn;
 
   public DiskFaults() {
@@ -99,5 +100,14 @@ public final class DiskFaults {
     long usual = FASTEST + random.nextLong(USUAL);
     return counts.happens(FaultKind.SLOW_DISK, slowChance, random)
         ? usual + random.exponential(slowMean) : usual;
+  }
+
+  /** From now on, no record survives a crash unless it was forced. */
+  public void loseAllUnforced() {
+    losesAll = true;
+  }
+
+  boolean losesAllUnforced() {
+    return losesAll;
   }
 }

@@ -114,7 +114,7 @@ final class JournalImage {
       scatter(random, faults, from);
       durableEnd = settledEnd + random.nextLong(durableEnd - settledEnd + 1);
     } else {
-      int kept = from + random.nextInt(frames.size() - from + 1);
+      int kept = faults.losesAllUnforced() ? from : from + random.nextInt(frames.size() - from + 1);
       boolean torn = kept < frames.size() && faults.isTorn() && random.nextBoolean();
       truncate(torn ? kept + 1 : kept);
       if (torn) {

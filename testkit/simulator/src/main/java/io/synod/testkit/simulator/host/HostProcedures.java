@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
@@ -29,7 +30,9 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
         phase(FaultKind.TRUSTED_STATUS, this::trustStatus),
         phase(FaultKind.REFUSED_CHANGE, this::askForTheImpossible),
         phase(FaultKind.WRONG_DIRECTORY, this::useDirectoryOfStranger),
+        phase(FaultKind.WRONG_DIRECTORY, new HostNewcomers(world, time())::arrive),
         phase(FaultKind.EMPTIED_FOUNDER, this::emptyFounder),
+        phase(FaultKind.EMPTIED_FOUNDER, this::losePowerWhileFounding),
         phase(FaultKind.ROLLING_RESTART, random -> inTurn(random, host -> {})),
         phase(FaultKind.REPLACED_DISKS, this::replaceDisks));
   }
@@ -182,6 +185,27 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
       founder.start();
       console().awaitReady(founder, "the only initial host has started with an empty disk");
     });
+  }
+
+  /** All first replicas of a group come back empty. Its passive acceptors keep what they saw. */
+  private void losePowerWhileFounding(SeededRandom random) {
+    world.options.variants().stream().filter(variant -> VariantTraits.of(variant).hasPassive())
+        .findFirst().ifPresent(variant -> withOtherCluster(random, 3, other -> {
+          time().pass(MEETING);
+          other.disks.loseAllUnforced();
+          other.running().forEach(host -> host.crashAfterCreation(MEETING / 16));
+          new HostOperator(other).createAll();
+          time().pass(MEETING);
+          other.firstHosts().forEach(SimulatedHost::heal);
+          other.firstHosts().forEach(SimulatedHost::start);
+          SimulatedHost asked = other.hosts.get(0);
+          for (SimulatedGroup group : List.copyOf(other.groups.values())) {
+            time().require("ManualWorks", "all hosts have crashed while they created groups",
+                () -> group.id().equals(GroupEntry.MASTER) || console().showsHealthy(asked, group),
+                () -> group.id() + " is not healthy: " + console().overview(asked).stream()
+                    .flatMap(view -> view.groups().stream()).map(GroupStatus::problems).toList());
+          }
+        }));
   }
 
   private void withOtherCluster(SeededRandom random, int founders, Consumer<HostWorld> steps) {

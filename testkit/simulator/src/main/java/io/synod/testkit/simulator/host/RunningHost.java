@@ -88,7 +88,7 @@ final class RunningHost implements HostContext.Environment {
       long store = disk().store();
       storage = new HostStorage(world, this, disk());
       HostEntry.Profile profile = new HostEntry.Profile(
-          name(), store, HostWorld.address(name()), host.zone(), CAPACITY, new TreeMap<>());
+          name(), store, host.address(), host.zone(), CAPACITY, new TreeMap<>());
       core = new HostCore(
           new HostContext(profile, host.founders(), storage.own(), clock(), loop.timers(clock()),
               random, line -> world.log(() -> name() + ": " + line), world.settings,
@@ -222,6 +222,11 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public void reach(Map<NodeId, PeerAddress> hosts) {
     transport.reach(hosts);
+  }
+
+  @Override
+  public Optional<String> incompatibility(NodeId peer) {
+    return transport.incompatibility(peer);
   }
 
   @Override

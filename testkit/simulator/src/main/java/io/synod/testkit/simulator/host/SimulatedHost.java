@@ -15,6 +15,7 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,6 +35,7 @@ final class SimulatedHost extends SimulatedMachine {
   /** Since its directory was last replaced. Only these groups can rely on an old copy. */
   private final Set<SimulatedGroup> votedIn = new LinkedHashSet<>();
   private SortedMap<NodeId, PeerAddress> founders;
+  private PeerAddress address = HostWorld.address(id());
   private Optional<RunningHost> running = Optional.empty();
   private Content content = Content.SOUND;
   private int starts;
@@ -258,6 +260,17 @@ final class SimulatedHost extends SimulatedMachine {
 
   SortedMap<NodeId, PeerAddress> founders() {
     return founders;
+  }
+
+  /** Where it tells the others to call it. */
+  PeerAddress address() {
+    return address;
+  }
+
+  /** From its next start on, its file has these. */
+  void configure(PeerAddress own, Map<NodeId, PeerAddress> members) {
+    address = own;
+    founders = new TreeMap<>(members);
   }
 
   HostDisk disk() {

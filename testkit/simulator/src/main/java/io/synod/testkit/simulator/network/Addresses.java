@@ -53,7 +53,7 @@ public final class Addresses {
     foreign.clear();
   }
 
-  /** The handshake of {@code netty} has the cluster id; other transports leave it to the node. */
+  /** The handshake of {@code netty} compares clusters and processes; that of others does not. */
   public void compareIds(boolean compare) {
     comparesIds = compare;
   }

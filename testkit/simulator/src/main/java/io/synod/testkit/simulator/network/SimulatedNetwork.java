@@ -33,6 +33,7 @@ public final class SimulatedNetwork {
   private final LinkQueues queues;
   private final Refusals refusals;
   private final Addresses addresses = new Addresses();
+  private final SeededRandom runs;
   private final long[][] lastArrival;
   private final long[][] payload;
   private final Set<List<Object>> chunks = new HashSet<>();
@@ -74,6 +75,7 @@ public final class SimulatedNetwork {
       EventSimulator simulator, int nodes, MessageCodec codec, NetworkFaults faults,
       Receiver receiver) {
     this.simulator = simulator;
+    this.runs = simulator.stream("runs");
     this.random = simulator.stream("network");
     this.codec = codec;
     this.faults = faults;
@@ -87,6 +89,15 @@ public final class SimulatedNetwork {
 
   public Addresses addresses() {
     return addresses;
+  }
+
+  /** Tells a new process from all others, also from those of other networks. */
+  long nextRun() {
+    return runs.nextLong() | 1;
+  }
+
+  long now() {
+    return simulator.now();
   }
 
   boolean isCut(int from, int to) {

@@ -9,12 +9,14 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Admission;
 import io.synod.codec.handshake.Handshake;
+import io.synod.codec.handshake.NameHolders;
 import io.synod.node.peers.PeerNetwork;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,7 +45,8 @@ public final class SimulatedTransport implements PeerNetwork {
     this.endpoint =
         new Plugins.LocalEndpoint(network.addresses().cluster(), self, store, Addresses.of(self));
     this.cluster = cluster;
-    this.admission = new Admission(endpoint, this::shownId);
+    this.admission = new Admission(endpoint, this::shownId, new NameHolders(
+        self, network.nextRun(), this::shownId, network::now, Duration.ZERO));
     network.addresses().bind(endpoint.listen(), this);
   }
 
@@ -74,7 +77,7 @@ public final class SimulatedTransport implements PeerNetwork {
 
   @Override
   public Optional<String> incompatibility(NodeId peer) {
-    return Optional.ofNullable(mismatches.get(peer));
+    return Optional.ofNullable(mismatches.get(peer)).or(() -> admission.names().warning(peer));
   }
 
   /** Returns false if the message has not entered a link of the sender's own cluster. */
@@ -103,7 +106,8 @@ public final class SimulatedTransport implements PeerNetwork {
       return true;
     }
     outbound.remove(peer);
-    Handshake.Hello hello = Handshake.Hello.ofPeer(endpoint, Handshake.MAX_FRAME, shownId());
+    Handshake.Hello hello =
+        Handshake.Hello.ofPeer(endpoint, Handshake.MAX_FRAME, shownId(), admission.names().run());
     Handshake.Answer answer = Handshake.Answer.read(content(listener.answer(hello.frame())));
     mismatches.compute(
         peer, (id, before) -> answer.mismatch(peer, endpoint.self(), shownId()).orElse(null));
@@ -111,6 +115,10 @@ public final class SimulatedTransport implements PeerNetwork {
     if (accepted) {
       outbound.put(peer, listener);
       listener.inbound.put(endpoint.self(), this);
+      BooleanSupplier isOpen = () -> listener.keeps(this)
+          && network.addresses().listenerAt(addresses.get(peer)) == listener;
+      admission.names().reached(answer, isOpen);
+      listener.admission.names().calledBy(hello, isOpen);
     }
     return accepted;
   }
@@ -120,6 +128,9 @@ public final class SimulatedTransport implements PeerNetwork {
     SimulatedTransport older = inbound.get(NodeId.of(hello.id()));
     String refusal = admission.wrongAddress(hello)
         .orElseGet(() -> admission.refusalOfPeer(hello, older != null && keeps(older)));
+    if (refusal.isEmpty() && network.addresses().comparesIds()) {
+      refusal = admission.refusalOfNamesake(hello);
+    }
     return admission.answer(Handshake.MAX_VERSION, Handshake.MAX_FRAME, refusal).frame();
   }
 

@@ -11,6 +11,7 @@ import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,19 @@ class GroupRecoveryTest {
     hosts.run(15);
 
     assertThat(hosts.replica(1).process().orElseThrow().votes()).isTrue();
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"disk-paxos,3", "witness,2"})
+  void aGroupWithPassiveAcceptorsSurvivesACrashOfAllItsNewReplicas(String variant, int copies) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, Alteration.NONE);
+    List<SimulatedHost> all = IntStream.range(0, copies).mapToObj(hosts::host).toList();
+    hosts.world().disks.loseAllUnforced();
+    all.forEach(host -> host.running().orElseThrow().crashAfterCreation(EventSimulator.SECOND / 2));
+    hosts.create();
+    all.forEach(SimulatedHost::start);
+    hosts.run(5);
     assertThat(hosts.finish()).isEmpty();
   }
 

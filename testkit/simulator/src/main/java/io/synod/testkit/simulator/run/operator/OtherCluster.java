@@ -37,6 +37,7 @@ import java.util.Set;
  */
 final class OtherCluster {
   private final Site site;
+  private final Configuration first;
   private final EventSimulator simulator;
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final Addresses addresses;
@@ -46,6 +47,7 @@ final class OtherCluster {
   /** With these first members. Its nodes are down. */
   OtherCluster(Site site, SeededRandom random, Configuration first) {
     this.site = site;
+    this.first = first;
     this.simulator = new EventSimulator(random.nextLong());
     this.commands = simulator.stream("commands");
     this.application = site.run().workload().application();
@@ -70,11 +72,21 @@ final class OtherCluster {
 
   /** One whose file names only that node, as after a restore. */
   static OtherCluster ofOne(Site site, SeededRandom random, NodeId only) {
+    return ofOne(site, random, Seat.of(only, Addresses.of(only)));
+  }
+
+  static OtherCluster ofOne(Site site, SeededRandom random, Seat seat) {
     Variant variant = site.run().variant();
-    Seat seat = Seat.of(only, Addresses.of(only));
     boolean needsMore = !List.of("all", "cheap").contains(variant.quorumSpec());
     Configuration alone = ClusterBuilder.initial(variant, List.of(seat));
     return new OtherCluster(site, random, needsMore ? alone.quorum(MajorityPlugin.NAME) : alone);
+  }
+
+  /** Whether any node can run the variant alone. */
+  static boolean mayBeOfOne(Site site) {
+    Variant variant = site.run().variant();
+    return variant.register().stable()
+        && variant.election().fixedLeader(variant.settings()).isEmpty();
   }
 
   /** One that begins with the members that the run began with. */
@@ -92,7 +104,7 @@ final class OtherCluster {
   }
 
   /** Starts the first members, and gives them so many commands. */
-  void found(Configuration first, int count) {
+  void found(int count) {
     console().named(first.ids()).forEach(SimulatedNode::start);
     console().awaitReady(console().members(), "all first members of a new cluster run");
     console().requireService(count, "ManualWorks", "all first members of a new cluster are ready");
@@ -120,6 +132,11 @@ final class OtherCluster {
    */
   void moveTo(SimulatedNode member) {
     site.addresses().lead(Addresses.of(member.id()), addresses, member.id());
+    startBeside(member);
+  }
+
+  /** Its node of that name runs alone and calls the members of the run. */
+  void startBeside(SimulatedNode member) {
     for (SimulatedNode node : nodes) {
       node.crash();
       addresses.lead(Addresses.of(node.id()), site.addresses(), node.id());

@@ -34,6 +34,7 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
         repaired(FaultKind.FORCED_CLUSTER, clusters::force),
         repaired(FaultKind.EMPTIED_FOUNDER, data::emptyFounder),
         repaired(FaultKind.WRONG_DIRECTORY, data::useDirectoryOfStranger),
+        repaired(FaultKind.WRONG_DIRECTORY, new Newcomers(this)::arrive),
         repaired(FaultKind.WRONG_BACKUP, data::restoreIntoMember),
         repaired(FaultKind.WRONG_ADDRESS, changes::giveWrongAddress),
         repaired(FaultKind.REFUSED_CHANGE, changes::askForTheImpossible),

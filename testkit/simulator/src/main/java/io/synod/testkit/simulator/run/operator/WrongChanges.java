@@ -8,7 +8,6 @@ import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.transport.PeerAddress;
-import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.network.Addresses;
@@ -47,18 +46,18 @@ record WrongChanges(Site site) {
       mustBeRefused(change, asked);
       return;
     }
-    OtherCluster other = OtherCluster.twin(site, random);
+    Configuration first = site.run().eras().of(Era.ZERO);
+    boolean alone = first.ids().equals(List.of(moved)) || !moved.equals(NEWCOMER)
+        && OtherCluster.mayBeOfOne(site) && random.nextBoolean();
+    OtherCluster other = alone ? OtherCluster.ofOne(site, random, Seat.of(moved, ELSEWHERE))
+        : OtherCluster.twin(site, random);
     other.during(() -> {
-      Configuration founders = site.run().eras().of(Era.ZERO);
-      other.found(founders, 3);
+      other.found(3);
+      site.time().pass(alone ? 2 * GIVES_UP : 0); // or it would be the newcomer
       site.addresses()
           .lead(ELSEWHERE, other.addresses(), moved.equals(NEWCOMER) ? asked.id() : moved);
       mustBeRefused(change, asked);
-      if (founders.ids().equals(List.of(moved))) {
-        site.run().reporter().exempted(Exemption.SINGLE_NODE_CALLED);
-      } else {
-        other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
-      }
+      other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
     });
   }
 

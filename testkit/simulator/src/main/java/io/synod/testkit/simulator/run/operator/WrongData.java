@@ -27,7 +27,7 @@ record WrongData(Site site) {
       OtherCluster other = OtherCluster.twin(site, random);
       other.during(() -> {
         long asLong = random.nextBoolean() ? member.applied() : 0;
-        other.found(first, (int) asLong + 1 + random.nextInt(site.manyCommands()));
+        other.found((int) asLong + 1 + random.nextInt(site.manyCommands()));
         if (random.nextBoolean()) { // a later era
           other.console().change(other.console().awaitLeader(),
               new Change.Quorum(OwnQuorums.SOUND), EventSimulator.SECOND);
