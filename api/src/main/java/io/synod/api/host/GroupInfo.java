@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param hosts those that should have a copy, the oldest copy first, so that the new ones of a move
  *     are last; an auxiliary counts as one
  * @param leaving those whose copy is removed when the move has ended; until then they serve
- * @param preferredLeader one of {@code hosts}, which leads while it is up
+ * @param preferredLeader one of {@code hosts}, which leads while it is up and healthy
  * @param moving whether a move or a {@link HostChange.Configure} is not complete yet
  * @param restarting the host whose replica is the next to restart with other keys; send it no new
  *     requests if another host serves

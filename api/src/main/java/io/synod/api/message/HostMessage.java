@@ -62,7 +62,11 @@ public sealed interface HostMessage extends Message {
     }
   }
 
-  /** The answer to a call. Unless it is {@code DONE}, the bytes are a reason in UTF-8. */
+  /**
+   * The answer to a call. Unless it is {@code DONE}, the bytes are a reason in UTF-8. One with the
+   * number 0 answers no call: it goes with a heartbeat. If it is {@code DONE}, it has the sender's
+   * health, and otherwise the address that the sender has stored for the receiver.
+   */
   record Answer(long number, Status status, byte[] bytes) implements HostMessage {
     /** How a call has ended. Later releases may add kinds. */
     @MayGrow

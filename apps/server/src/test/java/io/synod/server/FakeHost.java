@@ -113,6 +113,11 @@ public class FakeHost implements ServerHost {
   }
 
   @Override
+  public boolean isUnfit(String group, NodeId at) {
+    return false;
+  }
+
+  @Override
   public boolean reachesQuorum(String group) {
     return true;
   }

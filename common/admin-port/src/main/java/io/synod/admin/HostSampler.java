@@ -28,13 +28,14 @@ record HostSampler(
     sample.put("waiting", counts.sum(ProcessCounts.Sum.WAITING));
     sample.put("leaderChanges", recent.leaderChanges());
     sample.put("members", hosts.stream().map(each -> each.name().name()).toList());
-    sample.put("troubles", hosts.stream().filter(each -> !each.live())
-        .collect(Collectors.toMap(each -> each.name().name(), each -> "silent")));
+    sample.put("troubles", hosts.stream().filter(each -> !each.isReady())
+        .collect(Collectors.toMap(
+            each -> each.name().name(), each -> each.live() ? "unready" : "silent")));
     overviews.ifRecent().ifPresent(view -> {
       sample.put("problem", view.health().problem().orElse(null));
       sample.put("groups", view.groupsByHealth());
     });
-    overviews.followTrouble(hosts.stream().anyMatch(each -> !each.live()));
+    overviews.followTrouble(hosts.stream().anyMatch(each -> !each.isReady()));
     return new Dashboard.Moment(sample, Map.of());
   }
 }

@@ -55,6 +55,7 @@ final class HostView {
     fields.put("master", overview.master().map(master -> label(master.health())).orElse(null));
     fields.put("hosts", overview.hosts().size());
     fields.put("hostsDown", overview.countHosts(host -> !host.live()));
+    fields.put("hostsNotReady", overview.countHosts(host -> !host.health().isReady()));
     fields.put("groups", overview.groups().size());
     fields.putAll(groupsByHealth());
     fields.put("moving", overview.countGroups(group -> group.info().moving()));
@@ -121,6 +122,10 @@ final class HostView {
     fields.put("address", host.address().toString());
     fields.put("zone", host.zone().isEmpty() ? null : host.zone());
     fields.put("live", host.live());
+    Health its = host.name().equals(self) ? health : host.health();
+    fields.put("ready", host.live() && its.isReady());
+    fields.put("problem", its.problem().orElse(null));
+    fields.put("warning", host.health().warning().orElse(null));
     fields.put("draining", host.draining());
     fields.put("copies", overview.replicasAt(host.name()));
     fields.put("leaving", all().filter(one -> one.info().leaving().contains(host.name())).count());

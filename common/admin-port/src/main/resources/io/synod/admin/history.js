@@ -83,6 +83,7 @@ const Recent = (() => {
 
   /** How each trouble of a member begins and ends. */
   const TROUBLES = {silent: [' does not answer', ' answers again'],
+    unready: [' is not ready', ' is ready again'],
     slow: [': its disk is slow', ': its disk is fast again'],
     full: [': its disk is full', ': its disk has free space again']};
 

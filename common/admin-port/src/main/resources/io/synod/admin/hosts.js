@@ -46,7 +46,9 @@
   };
 
   /** The worst news, and the next step. */
-  const verdict = status => {
+  const verdict = (status, {hosts}) => {
+    const unready = hosts.filter(host => host.problem);
+    const warned = hosts.find(host => host.warning);
     const down = status.hostsDown > 0 ? count(status.hostsDown, 'host is', 'hosts are') + ' down. ' : '';
     if (status.problem) {
       return ['bad', 'This host is not ready', status.problem];
@@ -56,12 +58,17 @@
     } else if (status.master === 'unavailable') {
       return ['bad', 'The placement service is unavailable',
         down + 'Healthy groups go on, but nothing can be changed or repaired. Start its hosts.'];
+    } else if (unready.length > 0) {
+      return ['warn', count(unready.length, 'host is', 'hosts are') + ' not ready',
+        down + 'All groups can serve. ' + unready[0].name + ' says: ' + unready[0].problem];
     } else if (status.degraded > 0 || status.master === 'degraded' || down) {
       return ['warn', status.degraded > 0 ? count(status.degraded, 'group lacks', 'groups lack') + ' a replica'
         : down ? down.slice(0, -2) : 'The placement service lacks a replica',
       (status.degraded > 0 ? down : '') + 'All groups can serve. Start a host that is down, or drain it.'];
     } else if (status.warning) {
       return ['warn', 'This host has a warning', status.warning];
+    } else if (warned) {
+      return ['warn', warned.name + ' has a warning', warned.warning];
     }
     return ['good', status.groups === 0 ? 'No groups yet' : 'All groups are healthy',
       status.groups === 0 ? 'Create some with \'synod groups create\'.'
@@ -70,20 +77,26 @@
   };
 
   const card = (host, master) => {
-    const article = make('article', '', !host.live ? 'bad' : host.draining ? 'warn' : 'good');
+    const trouble = host.problem || host.warning;
+    const article = make('article', '', !host.ready ? 'bad' : host.draining || trouble ? 'warn' : 'good');
     const title = make('h3', host.name);
     if (master && master.hosts.includes(host.name)) {
       title.append(make('span', master.leader === host.name ? 'placement ★' : 'placement'));
     }
     const duty = !host.draining ? '' : host.copies > 0 ? ', draining' : ', drained';
-    article.append(title, make('strong', (host.live ? 'up' : 'down') + duty),
+    article.append(title, make('strong', (host.ready ? 'up' : host.live ? 'not ready' : 'down') + duty),
       make('small', count(host.copies, 'replica', 'replicas') + ', leads ' + number(host.leading)),
       make('small', host.address + (host.zone ? ' in ' + host.zone : ''), 'place'));
+    if (trouble) {
+      article.title = trouble;
+      article.append(make('small', trouble, 'trouble'));
+    }
     return article;
   };
 
   const showHosts = ({hosts, master}) => {
-    const worstFirst = [...hosts].sort((a, b) => a.live - b.live || b.draining - a.draining);
+    const worstFirst = [...hosts].sort((a, b) => a.live - b.live || a.ready - b.ready
+      || b.draining - a.draining);
     byId('hosts').className = hosts.length > MANY_HOSTS ? 'many' : '';
     byId('hosts').replaceChildren(...worstFirst.map(host => card(host, master)));
     const choice = byId('at');
@@ -168,7 +181,7 @@
       const [status, hosts, grid, page] = await Promise.all([get('/status'), get('/hosts'),
         get('/grid', filter), get('/groups', {...filter, offset: offset, limit: PAGE})]);
       if (own === round) {
-        headline(...verdict(status));
+        headline(...verdict(status, hosts));
         showHosts(hosts);
         cells = grid.cells;
         draw();

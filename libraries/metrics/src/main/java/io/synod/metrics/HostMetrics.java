@@ -92,6 +92,8 @@ public final class HostMetrics implements NodeObserver {
     gauge("synod.groups.resting", "groups that are quiescent", groups(GroupStatus::resting));
     gauge("synod.hosts", "hosts of the cluster", hosts(HostInfo::live), "state", "up");
     gauge("synod.hosts", "hosts of the cluster", hosts(peer -> !peer.live()), "state", "down");
+    gauge("synod.hosts.unready", "hosts that are up, and say that they are not ready",
+        hosts(peer -> !peer.health().isReady()));
     gauge("synod.hosts.draining", "hosts that are drained", hosts(HostInfo::draining));
     gauge("synod.master.available", "1 if the placement service has a quorum",
         now -> now.overview().hasMaster() ? 1 : 0);

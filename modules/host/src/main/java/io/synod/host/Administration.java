@@ -21,6 +21,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
+import io.synod.host.replica.Condition;
 import io.synod.node.SuccessorTokens;
 import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
@@ -122,7 +123,8 @@ public final class Administration {
         exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)),
         entries.has(Feature.STORED_VARIANTS)));
     List<NodeId> first = spec.hosts();
-    List<NodeId> live = List.copyOf(hosts.get().live());
+    List<NodeId> live = HostChoice.offered(entries, hosts.get(),
+        group.restored() && first.isEmpty() ? List.of(context.self()) : first, shape);
     if (group.restored() && first.isEmpty() && shape.roles().size() == 1) {
       live = List.of(context.self()); // naming its only host would pin it there
     } else if (group.restored() && first.isEmpty()) {
@@ -227,7 +229,18 @@ public final class Administration {
           Feature.REGISTER_SWAPS.refusal("changing the register of a group"));
     }
     return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(), wanted.shape(),
-        List.copyOf(hosts.get().live()), wanted.durable());
+        HostChoice.offered(entries, hosts.get(), keptFor(wanted), wanted.shape()),
+        wanted.durable());
+  }
+
+  /** A group that shrinks gives up the copies at sick hosts, if it can do without them. */
+  private List<NodeId> keptFor(NewShape wanted) {
+    Placer.Absences now = hosts.get();
+    List<NodeId> up = wanted.group().layout().all().stream().map(Copy::host).distinct()
+        .filter(now.live()::contains).toList();
+    List<NodeId> sound = up.stream().filter(now.usable()::contains).toList();
+    return sound.size() >= wanted.shape().roles().size() && !wanted.group().layout().moving()
+        && judge.mayWork(wanted.group(), copy -> sound.contains(copy.host())) ? sound : up;
   }
 
   private static Optional<String> registerOf(Shape shape) {
@@ -350,6 +363,7 @@ public final class Administration {
           + move.from() + " to " + move.to() + ": its hosts are " + wanted);
     }
     new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to(), group.shape());
+    requireSound(move.to(), "a replica of " + move.group());
     wanted.set(position, move.to());
     return new Order.Place(group.id(), group.version(), wanted, position, group.layout().leader(),
         !group.isMaster() && !move.to().equals(move.from()));
@@ -368,8 +382,17 @@ public final class Administration {
           + " needs a host that is up and not drained, with a replica that is no auxiliary. Name"
           + " one of " + able + ", or move a replica first");
     }
+    requireSound(lead.host(), "the leadership of " + lead.group());
     return new Order.Place(
         group.id(), group.version(), all, -1, all.indexOf(lead.host()), !group.isMaster());
+  }
+
+  private void requireSound(NodeId host, String what) {
+    Condition condition = peers.liveness().conditionOf(host);
+    if (condition.isSick()) {
+      throw new IllegalArgumentException(host + " cannot take " + what + " now. Name another host,"
+          + " or remove the cause. It says: " + condition.text());
+    }
   }
 
   private Order assign(NodeId name, HostEntry.Duty duty) {

@@ -24,9 +24,6 @@ import java.util.function.BiConsumer;
  * which address it has stored for the name, if any.
  */
 final class Bootstrap {
-  /** The number of the answer with a stored address. Earlier releases ignore it. */
-  private static final long UNASKED = 0;
-
   private final HostContext context;
   private final HostRecords records;
   private final HostPeers peers;
@@ -93,7 +90,7 @@ final class Bootstrap {
           records.entries().host(name).map(host -> host.profile().address());
       if (records.entries().origin() != 0 && !(presence instanceof Liveness.Up)
           && stored.filter(at -> at.equals(context.founders().getOrDefault(name, at))).isEmpty()) {
-        network.accept(name, Calls.answer(UNASKED, HostMessage.Answer.Status.REFUSED,
+        network.accept(name, Calls.answer(Calls.UNASKED, HostMessage.Answer.Status.REFUSED,
             stored.map(PeerAddress::toString).orElse("")));
       }
     });
@@ -101,8 +98,8 @@ final class Bootstrap {
 
   /** A message, other than a heartbeat, of a host that is not known to be of this cluster. */
   void onStranger(NodeId from, Message message) {
-    if (message instanceof HostMessage.Answer told && told.number() == UNASKED
-        && callers.containsKey(from)) {
+    if (message instanceof HostMessage.Answer told && told.number() == Calls.UNASKED
+        && told.status() == HostMessage.Answer.Status.REFUSED && callers.containsKey(from)) {
       callers.get(from).meansAnother =
           !Calls.reason(told).equals(context.profile().address().toString());
     }

@@ -31,23 +31,25 @@ final class CallService {
   private final HostContext context;
   private final Entries entries;
   private final ReplicaTable replicas;
+  private final Calls calls;
   private final Supplier<Optional<String>> shortage;
   private final BiConsumer<NodeId, HostMessage> network;
   /** Those who wait for the leader of a replica, by its number; the last call of each host. */
   private final Map<Long, Map<NodeId, Long>> awaiting = new TreeMap<>();
 
-  CallService(HostContext context, Entries entries, ReplicaTable replicas,
+  CallService(HostContext context, Entries entries, ReplicaTable replicas, Calls calls,
       BiConsumer<NodeId, HostMessage> network, Supplier<Optional<String>> shortage) {
     this.shortage = shortage;
     this.entries = entries;
     this.context = context;
     this.replicas = replicas;
+    this.calls = calls;
     this.network = network;
   }
 
   void onCall(NodeId from, HostMessage.Call call) {
     switch (call.kind()) {
-      case REPORT -> network.accept(from, done(call.number(), report()));
+      case REPORT -> report(from, call);
       case AWAIT -> await(from, call);
       case GONE -> network.accept(from, named(call).isEmpty() ? done(call.number(), new byte[0])
           : unknown(call.number(), context.self() + " still has it"));
@@ -55,6 +57,19 @@ final class CallService {
       case RELAY -> relay(from, call);
       default -> toMaster(from, call);
     }
+  }
+
+  /** A call that names a host is passed on, because the caller does not reach that one. */
+  private void report(NodeId from, HostMessage.Call call) {
+    if (call.bytes().length == 0) {
+      network.accept(from, done(call.number(), report()));
+      return;
+    }
+    Calls.decoded(call.bytes(), in -> NodeId.of(in.readUTF()))
+        .filter(context.environment().liveness()::answers).ifPresentOrElse(
+            other -> calls.host(other, call.kind(), new byte[0], its -> network.accept(
+                from, new HostMessage.Answer(call.number(), its.status(), its.bytes()))),
+            () -> network.accept(from, unknown(call.number(), "that host does not answer")));
   }
 
   /** A replica that sleeps has not noticed that it would reject writes. */

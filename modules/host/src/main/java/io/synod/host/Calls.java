@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 
 /** Asks other hosts, or this one. Each call gets exactly one answer, if only that none has come. */
 final class Calls {
+  /** The number of no call. Earlier releases drop an answer with it. */
+  static final long UNASKED = 0;
+
   /** A replica of the master that takes longer has no leader; another one may have. */
   private static final long ANSWER_NANOS = Durations.ELECTION;
 

@@ -5,17 +5,23 @@ import java.util.Optional;
 
 /**
  * Notices that the journal does not answer. No replica of the host can vote then, so the host keeps
- * silent: the others treat it as down, go on without it, and move no copies to it.
+ * silent: the others treat it as down, go on without it, and move no copies to it. A disk
+ * that is only slow gives a warning.
  */
 final class DiskWatch {
   /** A disk can be slow for a moment. */
   private static final long HANGS_NANOS = 4 * Durations.WATCH;
+  /** Of one late answer, or of several in a row. */
+  private static final long SLOW_NANOS = 2 * Durations.WATCH;
 
   private final HostContext context;
   private final HostRecords records;
   /** Since the last question, in time in which this host ran. */
   private long waited;
   private boolean asking;
+  /** The time of the late answers since the last prompt one. */
+  private long late;
+  private long warnsFor;
 
   DiskWatch(HostContext context, HostRecords records) {
     this.context = context;
@@ -29,6 +35,8 @@ final class DiskWatch {
   void tick(long intervalNanos) {
     boolean hung = hangs();
     waited += intervalNanos;
+    boolean isSlow = asking && waited >= Durations.WATCH && late + waited >= SLOW_NANOS;
+    warnsFor = isSlow ? HANGS_NANOS : Math.max(0, warnsFor - intervalNanos);
     if (!hung) {
       problem().ifPresent(context.log()::warn);
     }
@@ -43,7 +51,14 @@ final class DiskWatch {
     if (hangs()) {
       context.log().info("the disk answers again");
     }
+    late = waited >= Durations.WATCH ? late + waited : 0;
     asking = false;
+  }
+
+  Optional<String> warning() {
+    return warnsFor > 0 ? Optional.of("the disk of " + context.self() + " needs more than a second"
+        + " for an fsync, so clients and leaders avoid the host. Check the disk")
+        : Optional.empty();
   }
 
   Optional<String> problem() {

@@ -24,10 +24,22 @@ final class GroupReports {
   private final GroupJudge judge;
   private final Liveness hosts;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports;
+  private final Map<NodeId, Map<Long, ReplicaReport>> relayed;
 
   /** {@code reports} has the hosts that have answered, and their replicas by number. */
   GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
       Map<NodeId, Map<Long, ReplicaReport>> reports) {
+    this(entries, judge, hosts, reports, new TreeMap<>());
+  }
+
+  /**
+   * {@code relayed} has the same for hosts behind a cut link. Their copies show that a group
+   * serves, but not that it could do without another host.
+   */
+  GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
+      Map<NodeId, Map<Long, ReplicaReport>> reports,
+      Map<NodeId, Map<Long, ReplicaReport>> relayed) {
+    this.relayed = relayed;
     this.hosts = hosts;
     this.entries = entries;
     this.judge = judge;
@@ -44,10 +56,11 @@ final class GroupReports {
         problems.add("the copy at " + copy.host() + ": " + report.text());
       }
       resting &= report.resting();
-      leader = report.state() == ReplicaReport.State.LEADING ? Optional.of(copy.host()) : leader;
+      leader = relayed(copy).orElse(report).state() == ReplicaReport.State.LEADING
+          ? Optional.of(copy.host()) : leader;
     }
     GroupStatus.Health health = isComplete(group) ? GroupStatus.Health.HEALTHY
-        : serves(group) ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
+        : servesAnywhere(group) ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
     return new GroupStatus(group.info(), health, leader, resting, problems,
         group.shape().resolved().map(ResolvedVariant::keys).orElseGet(TreeMap::new),
         tolerates(group), needs(group));
@@ -62,6 +75,16 @@ final class GroupReports {
 
   boolean serves(GroupEntry group) {
     return judge.serves(group, entries, this::works);
+  }
+
+  private boolean servesAnywhere(GroupEntry group) {
+    return judge.serves(
+        group, entries, copy -> relayed(copy).orElseGet(() -> of(copy)).health().isReady());
+  }
+
+  private Optional<ReplicaReport> relayed(Copy copy) {
+    return Optional.ofNullable(relayed.get(copy.host())).map(its -> its.get(copy.number()))
+        .filter(report -> report.state() != ReplicaReport.State.WAITING);
   }
 
   /** Whether too many copies were lost with their directories. */
@@ -93,7 +116,9 @@ final class GroupReports {
 
   private OptionalInt tolerates(GroupEntry group) {
     return hasUnknownVoters(group) || !group.isMaster() && group.shape().resolved().isEmpty()
-        ? OptionalInt.empty() : judge.tolerates(group, this::works);
+        ? OptionalInt.empty() : judge.tolerates(group, this::works).stream()
+            .map(more -> more < 0 && !serves(group) && servesAnywhere(group) ? 0 : more)
+            .findFirst();
   }
 
   /** The directory knows neither how far a change is, nor who is suspended without a master. */
@@ -114,7 +139,14 @@ final class GroupReports {
             && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
     return all.stream().filter(entries::exists).map(Copy::host).distinct()
         .filter(host -> unsure && !hasStoppedAt(host, group)
-            || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
+            || !judge.mayWork(group, copy -> worksWithout(host, group, copy))).toList();
+  }
+
+  /** That host may be all that joins the two ends of a cut link. */
+  private boolean worksWithout(NodeId host, GroupEntry group, Copy copy) {
+    List<NodeId> unheard = hosts.conditionOf(copy.host()).unheard();
+    return works(copy) && !copy.host().equals(host) && group.layout().copies().stream().noneMatch(
+        other -> unheard.contains(other.host()) && !other.host().equals(host) && works(other));
   }
 
   /** Such a copy is of no use until its host restarts, and a move may wait for just that. */
@@ -136,8 +168,9 @@ final class GroupReports {
     if (!entries.exists(copy)) {
       return ReplicaReport.stopped("the host has lost its directory");
     } else if (!reports.containsKey(copy.host())) {
-      return ReplicaReport.stopped(
-          hosts.isDown(copy.host()) ? "the host is down" : "the host has not answered");
+      return ReplicaReport.stopped(relayed(copy).isPresent()
+          ? "the host runs, but only other hosts reach it. Check the network"
+          : hosts.isDown(copy.host()) ? "the host is down" : "the host has not answered");
     }
     return Optional.ofNullable(reports.get(copy.host()).get(copy.number()))
         .filter(report -> report.state() != ReplicaReport.State.WAITING)

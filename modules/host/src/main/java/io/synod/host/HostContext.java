@@ -67,6 +67,11 @@ public record HostContext(
       return Duration.ZERO;
     }
 
+    /** Says if another program has deleted or replaced files of this host. */
+    default Optional<String> lostFiles() {
+      return Optional.empty();
+    }
+
     /** As {@code Transport.incompatibility}. */
     default Optional<String> incompatibility(NodeId host) {
       return Optional.empty();

@@ -4,6 +4,7 @@ import io.synod.api.host.Overview;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.host.directory.Changes;
@@ -11,8 +12,11 @@ import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.replica.Condition;
 import io.synod.host.replica.HostLink;
 import io.synod.host.replica.HostedReplica;
+import io.synod.host.replica.LeaderWish;
+import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.peers.timing.Schedule;
@@ -44,6 +48,7 @@ public final class HostCore {
   private final DirectoryFollower follower;
   private final GroupJudge judge;
   private final Readiness readiness;
+  private final SelfCheck selfCheck;
   private final Placement placement;
   private final Administration administration;
   /** Of the directory in the replica of the master that is here. */
@@ -68,10 +73,12 @@ public final class HostCore {
     level = new ClusterLevel(context, records.entries(), calls, registration);
     replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart,
         () -> master.apply(new Directory(this::onMasterVersion)));
-    service = new CallService(context, records.entries(), replicas, this::send, () -> shortage);
+    service = new CallService(
+        context, records.entries(), replicas, calls, this::send, () -> shortage);
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
     judge = new GroupJudge(context.environment()::rules);
     readiness = new Readiness(context.self(), context.clock(), records.entries(), replicas);
+    selfCheck = new SelfCheck(context, records.entries(), replicas, judge);
     placement = new Placement(context, peers, records.entries(), calls);
     administration = new Administration(
         context, records.entries(), calls, registration, placement::absences, peers, judge, level);
@@ -118,6 +125,7 @@ public final class HostCore {
     Schedule.WATCH_HOST.next(context.timers(), interval, this::tick);
     disk.tick(interval);
     checkSpace();
+    announceCondition();
     announceMaster();
     peers.tick();
     bootstrap.tellStoredAddresses(this::send);
@@ -143,10 +151,20 @@ public final class HostCore {
     }
   }
 
+  private void announceCondition() {
+    Condition.Extent extent = shortage.isPresent() ? Condition.Extent.FULL
+        : disk.warning().isPresent() ? Condition.Extent.SLOW : Condition.Extent.LISTED;
+    Health own = new Health(ownProblems().stream().findFirst(), disk.warning());
+    peers.condition(selfCheck.condition(own, extent, peers.liveness()));
+  }
+
   /** A message of the host that the transport has authenticated. */
   public void onMessage(NodeId from, Message message) {
+    Optional<Bulletin> bulletin = Bulletin.in(message);
     if (disk.hangs() || message instanceof HostMessage.Heartbeat b && !names.admits(from, b)) {
       return;
+    } else if (bulletin.isPresent()) {
+      peers.onBulletin(from, bulletin.get());
     } else if (message instanceof HostMessage.Heartbeat m) {
       peers.onHeartbeat(from, m);
       if (bootstrap.findsConflict(from, m)) {
@@ -218,10 +236,16 @@ public final class HostCore {
     administration.check();
   }
 
-  private void onLiveness() {
-    replicas.onLiveness();
-    calls.check();
-    judgeReach(records.entries().groups());
+  private void onLiveness(Liveness before) {
+    Liveness now = peers.liveness();
+    if (!now.hosts().equals(before.hosts())) {
+      replicas.onLiveness();
+      calls.check();
+      judgeReach(records.entries().groups());
+    } else {
+      replicas.tellLeaders(group -> !LeaderWish.successors(group, context.self(), before)
+          .containsAll(LeaderWish.successors(group, context.self(), now)));
+    }
     context.environment().changed(peers.infos());
   }
 
@@ -301,14 +325,21 @@ public final class HostCore {
 
   /** Asks all live hosts. */
   public void overview(Consumer<Overview> then) {
+    selfCheck.forget(); // whoever sees that this host is ready expects that the others know it
+    announceCondition();
+    new Overviews(context, records.entries(), judge, readiness, peers, calls)
+        .collect(ownProblems(), names.warnings(), then);
+  }
+
+  /** Those that are not of a replica. */
+  private List<String> ownProblems() {
     // A host that its master has confirmed is not the stranger, and stays in service.
     List<String> problems =
         new ArrayList<>(registration.isConfirmed() ? List.of() : peers.strangers());
     names.problem().or(bootstrap::problem).or(disk::problem).or(registration::problem)
         .or(() -> shortage.map(why -> "this host rejects writes, and still serves reads: " + why))
         .ifPresent(problems::add);
-    new Overviews(context.environment(), records.entries(), judge, readiness)
-        .collect(peers, calls, problems, view -> then.accept(names.addTo(view)));
+    return problems;
   }
 
   /** What the replicas ask for. */

@@ -1,6 +1,5 @@
 package io.synod.host;
 
-import io.synod.api.host.Overview;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Keeps a name with the host that runs under it. The transport refuses a second process if it can
@@ -111,9 +109,8 @@ final class HostNames {
     return refusal.map(Refusal::why);
   }
 
-  /** That overview with the warnings about second processes. */
-  Overview addTo(Overview view) {
-    return warnings.isEmpty() ? view : new Overview(view.hosts(), view.groups(), view.master(),
-        view.problems(), Stream.concat(warnings.stream(), view.warnings().stream()).toList());
+  /** About second processes. */
+  List<String> warnings() {
+    return warnings;
   }
 }

@@ -8,9 +8,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.Condition;
 import io.synod.host.replica.Liveness;
 import io.synod.peers.liveness.AddressTurns;
-import io.synod.peers.timing.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +20,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Exchanges heartbeats with the other hosts, and so finds their failures for all groups. */
+/** Exchanges heartbeats with the other hosts, and so knows how they are, for all groups. */
 final class HostPeers {
   static final int BEATS_PER_TIMEOUT = 5;
   static final long NO_MASTER = -1;
 
-  /** A host that has failed gets no leaders back for this time. */
-  private static final long STEADY_NANOS = Durations.PATIENCE;
   /** Hosts that are not in the directory yet, and so must be answered to get there. */
   private static final int MAX_STRANGERS = 256;
 
@@ -44,17 +43,18 @@ final class HostPeers {
   private long tickedAt;
   private boolean counting;
   private Liveness liveness = Liveness.UNKNOWN;
-  private Runnable onChange = () -> {};
+  private Condition own = Condition.GOOD;
+  private Consumer<Liveness> onChange = before -> {};
 
   /** A live host with a replica of the master. */
   record Master(NodeId host, long version, boolean leads) {}
 
   /** Times are nanoseconds in which this host ran: its own pause makes nobody look silent. */
   private static final class Peer {
+    private final PeerCondition condition = new PeerCondition();
     private PeerAddress address;
     private HostMessage.Heartbeat last;
     private long silence;
-    private long untilSteady;
   }
 
   HostPeers(HostContext context, Entries entries, BiConsumer<NodeId, HostMessage> network) {
@@ -66,7 +66,8 @@ final class HostPeers {
     this.tickedAt = context.clock().nanos();
   }
 
-  void onChange(Runnable listener) {
+  /** The listener gets what was believed before. */
+  void onChange(Consumer<Liveness> listener) {
     onChange = listener;
   }
 
@@ -108,7 +109,7 @@ final class HostPeers {
     tickedAt = context.clock().nanos();
     peers.forEach((name, peer) -> {
       peer.silence += passed;
-      peer.untilSteady -= passed;
+      peer.condition.passed(passed);
     });
     publish();
   }
@@ -122,11 +123,35 @@ final class HostPeers {
     }
   }
 
+  /** Tells the others at once how this host is now. */
+  void condition(Condition now) {
+    if (!now.equals(own)) {
+      own = now;
+      if (now.equals(Condition.GOOD)) {
+        peers.keySet().forEach(this::sendBulletin);
+      }
+      beat();
+      publish();
+    }
+  }
+
+  private void sendBulletin(NodeId to) {
+    network.accept(to, new Bulletin(run, own).message());
+  }
+
+  /** It counts when the rest of its heartbeat shows who has sent it. */
+  void onBulletin(NodeId from, Bulletin bulletin) {
+    Optional.ofNullable(peers.get(from)).ifPresent(peer -> peer.condition.onBulletin(bulletin));
+  }
+
   private void beat() {
     peers.forEach(this::beat);
   }
 
   private void beat(NodeId name, Peer peer) {
+    if (!own.equals(Condition.GOOD)) {
+      sendBulletin(name);
+    }
     network.accept(name, new HostMessage.Heartbeat(run, entries.origin(),
         context.profile().address().toString(), masterVersion, leadsMaster,
         peer.last != null && !isDown(peer)));
@@ -149,12 +174,13 @@ final class HostPeers {
     peer.address = address.get();
     boolean returns = peer.last == null || isDown(peer) || peer.last.run() != beat.run();
     if (returns && peer.last != null) {
-      peer.untilSteady = STEADY_NANOS;
+      peer.condition.returned();
     }
     boolean same = !returns && peer.last.hearsYou() == beat.hearsYou();
     peer.last = beat;
     peer.silence = foreign ? Math.max(timeout, peer.silence) : 0;
-    if (!same || foreign) {
+    boolean hasNews = peer.condition.onHeartbeat(beat.run());
+    if (!same || foreign || hasNews) {
       publish();
     }
     if (returns && !foreign) {
@@ -224,22 +250,31 @@ final class HostPeers {
   private void publish() {
     Map<NodeId, PeerAddress> addresses = new TreeMap<>();
     Map<NodeId, Liveness.Presence> hosts = new TreeMap<>();
+    Map<NodeId, Condition> conditions = new TreeMap<>();
+    conditions.put(context.self(), own);
     hosts.put(context.self(), new Liveness.Up(run, true, true));
     peers.forEach((name, peer) -> {
       addresses.put(name, addressToCall(name, peer));
       hosts.put(name, isDown(peer) ? new Liveness.Down() : peer.last == null
           ? new Liveness.Expected()
-          : new Liveness.Up(peer.last.run(), peer.last.hearsYou(), peer.untilSteady <= 0));
+          : new Liveness.Up(peer.last.run(), peer.last.hearsYou(), peer.condition.isSteady()));
+      if (!isDown(peer)) {
+        conditions.put(name, peer.condition.current());
+      }
     });
     if (!addresses.equals(reached)) {
       reached = addresses;
       context.environment().reach(addresses);
     }
-    if (!hosts.equals(liveness.hosts())) {
+    conditions.values().removeIf(Condition.GOOD::equals);
+    Liveness before = liveness;
+    Liveness now = new Liveness(hosts, conditions);
+    if (!now.equals(before)) {
       hosts.forEach(this::logChange);
-      liveness = new Liveness(hosts);
+      now.live().forEach(name -> logSickness(name, now.conditionOf(name)));
+      liveness = now;
       context.environment().publish(liveness);
-      onChange.run();
+      onChange.accept(before);
     }
   }
 
@@ -253,10 +288,25 @@ final class HostPeers {
     }
   }
 
+  /** Without the text of the other host, which could forge lines of the log. */
+  private void logSickness(NodeId name, Condition now) {
+    if (now.isSick() != liveness.conditionOf(name).isSick()) {
+      context.log().info("the host " + name + (now.isSick()
+          ? " is avoided because of its disk or heap; see 'synod hosts list'"
+          : " is no longer avoided"));
+    }
+  }
+
   /** Those that have been down for at least so long. */
   Set<NodeId> downFor(long nanos) {
     return peers.keySet().stream().filter(name -> peers.get(name).silence - timeout >= nanos)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Those that have been sick, and are not steady yet. */
+  List<NodeId> recovering() {
+    return peers.keySet().stream().filter(name -> peers.get(name).condition.isRecovering())
+        .toList();
   }
 
   /** This host first, if it is one. */
@@ -293,6 +343,7 @@ final class HostPeers {
     return entries.hosts().stream().map(host -> new HostInfo(host.name(), host.profile().address(),
         host.profile().zone(), host.profile().ownLabels(),
         liveness.of(host.name()) instanceof Liveness.Up, host.duty() == HostEntry.Duty.DRAINING,
-        entries.loads().copies(host.name()), entries.loads().leaders(host.name()))).toList();
+        entries.loads().copies(host.name()), entries.loads().leaders(host.name()),
+        liveness.conditionOf(host.name()).health())).toList();
   }
 }

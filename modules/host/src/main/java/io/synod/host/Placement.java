@@ -2,15 +2,21 @@ package io.synod.host;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
+import io.synod.host.replica.Condition;
+import io.synod.host.replica.Liveness;
 import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Runs the {@link Placer} while the master leads at this host, and sends its orders. */
 final class Placement {
@@ -25,6 +31,7 @@ final class Placement {
   private final Calls calls;
   private final HostContext.Environment environment;
   private final long lostNanos;
+  private final Map<NodeId, Long> fullSince = new TreeMap<>();
   /** What the last round was computed from; nothing is computed while that stays the same. */
   private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
   /** The orders on their way, or the round that looks for them. */
@@ -43,11 +50,20 @@ final class Placement {
   }
 
   Placer.Absences absences() {
-    return new Placer.Absences(peers.liveness().live(),
-        peers.downFor(Math.min(AWAY_NANOS, lostNanos)), peers.downFor(lostNanos));
+    Liveness hosts = peers.liveness();
+    Set<NodeId> behind = new TreeSet<>(hosts.saying(Condition::isBehind));
+    behind.addAll(peers.recovering());
+    Set<NodeId> full = new TreeSet<>(fullSince.keySet());
+    full.removeIf(host -> clock.nanos() - fullSince.get(host) < AWAY_NANOS);
+    return new Placer.Absences(hosts.live(),
+        peers.downFor(Math.min(AWAY_NANOS, lostNanos)), peers.downFor(lostNanos),
+        hosts.saying(Condition::isSick), behind, full);
   }
 
   void check() {
+    Set<NodeId> full = peers.liveness().saying(its -> its.extent() == Condition.Extent.FULL);
+    fullSince.keySet().retainAll(full);
+    full.forEach(host -> fullSince.putIfAbsent(host, clock.nanos()));
     if (!peers.leadsMaster() || unanswered > 0 || entries.version() < awaitedVersion
         || clock.nanos() - nextRound < 0) {
       return;

@@ -209,12 +209,21 @@ final class ReplicaTable {
 
   /** Hosts have failed or returned, or this one has run out of space or has some again. */
   void onLiveness() {
-    for (LocalReplica replica : byNumber.values()) {
-      if (replica.lastReport().resting()) {
-        untold.add(replica);
-      } else {
-        tellNews(replica);
-      }
+    byNumber.values().forEach(this::tellSoon);
+  }
+
+  /** The conditions of the hosts have changed for the leaders of these groups. */
+  void tellLeaders(Predicate<GroupEntry> concerned) {
+    byNumber.values().stream()
+        .filter(replica -> replica.lastReport().state() == ReplicaReport.State.LEADING)
+        .filter(replica -> concerned.test(replica.group())).forEach(this::tellSoon);
+  }
+
+  private void tellSoon(LocalReplica replica) {
+    if (replica.lastReport().resting()) {
+      untold.add(replica);
+    } else {
+      tellNews(replica);
     }
   }
 

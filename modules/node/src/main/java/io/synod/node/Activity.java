@@ -87,6 +87,8 @@ public final class Activity {
   private boolean settled;
   /** What was decided at the end of the last round. */
   private InstanceId checked = InstanceId.NONE;
+  /** What was decided when a deadline last woke it. */
+  private Optional<InstanceId> atLastDeadline = Optional.empty();
   private Timers.Timer alarm = () -> {};
 
   Activity(ProtocolStack layers, Replication replication, MemberChanges members, Rebuild rebuild,
@@ -188,14 +190,20 @@ public final class Activity {
 
   /**
    * Followers set it too, because the leader may fail. An unsettled node wakes to try again, and
-   * one with a warning to see whether that still holds.
+   * one with a warning to see whether that still holds. A deadline at which nothing could be
+   * decided waits for that next try, or a group without a quorum would never sleep.
    */
   private void setAlarm() {
     long period = Schedule.REPORT_IN_SLEEP.nanos();
     long report = period + context.random().nextLong(period / 4);
-    long deadline = settled ? untilDeadline() : report;
-    if (deadline <= report || diagnosis.recentWarning().isPresent()) {
-      alarm = TimerKind.DEADLINE.after(context.timers(), Math.min(deadline, report), this::hurry);
+    long deadline = untilDeadline();
+    if (deadline <= report && (settled || !atLastDeadline.equals(Optional.of(log.decided())))) {
+      alarm = TimerKind.DEADLINE.after(context.timers(), deadline, () -> {
+        atLastDeadline = Optional.of(log.decided());
+        hurry();
+      });
+    } else if (!settled || diagnosis.recentWarning().isPresent()) {
+      alarm = TimerKind.DEADLINE.after(context.timers(), report, this::hurry);
     } else {
       alarm = Schedule.REPORT_IN_SLEEP.next(context.timers(), report, () -> {
         setAlarm();

@@ -6,6 +6,7 @@ import io.synod.commands.cli.Table;
 import io.synod.commands.cli.Watch;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,6 +59,8 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
               : ofMaster.contains(name) ? "replica" : null, each.path("address").asText());
     }
     table.print(host.out());
+    hosts.forEach(each -> Stream.of("problem", "warning").filter(each::hasNonNull).forEach(
+        kind -> host.out().println(each.path("name").asText() + ": " + each.path(kind).asText())));
     if (master.isNull()) {
       host.out().println(
           "this host has not heard of the placement service yet: see 'synod status'");
@@ -67,7 +70,8 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
   }
 
   private static String state(JsonNode each) {
-    return (each.path("live").asBoolean() ? "up" : "down") + (!each.path("draining").asBoolean()
+    String up = each.hasNonNull("problem") ? "not ready" : "up";
+    return (each.path("live").asBoolean() ? up : "down") + (!each.path("draining").asBoolean()
         ? "" : each.path("copies").asInt() == 0 ? ", drained" : ", draining");
   }
 }

@@ -170,7 +170,9 @@ final class ShardedKeyspace implements Keyspace {
     }
     LocalShard local = locals.get(shard);
     Optional<ServiceState> replica = local.serving();
-    if (servers.size() > 1 && replica.map(ServiceState::isLagging).orElse(true)
+    if (servers.get(own).unfit() && !servers.get(0).unfit() && !isOnlyWayOut(shard)) {
+      return moved(servers.get(0), 0);
+    } else if (servers.size() > 1 && replica.map(ServiceState::isLagging).orElse(true)
         && !isOnlyWayOut(shard)) {
       return moved(servers.get((own + 1) % servers.size()), PATIENCE_NANOS);
     }

@@ -1,11 +1,12 @@
 package io.synod.server.shards;
 
 import io.synod.api.host.GroupInfo;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.host.ServerHost;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /** Where Redis clients should go for each shard, as far as one host knows. Thread-safe. */
 public final class ShardMap {
-  private final Host host;
+  private final ServerHost host;
   private volatile Ports ports = new Ports(List.of(), Map.of());
 
   /** The Redis ports of those of these hosts that are up. */
@@ -23,10 +24,11 @@ public final class ShardMap {
    * A host that is up and has a copy of a shard.
    *
    * @param leaving whether the copy is about to be removed or restarted
+   * @param unfit whether its host says that others would serve better
    */
-  public record Server(NodeId host, PeerAddress redis, boolean leaving) {}
+  public record Server(NodeId host, PeerAddress redis, boolean leaving, boolean unfit) {}
 
-  public ShardMap(Host host) {
+  public ShardMap(ServerHost host) {
     this.host = host;
   }
 
@@ -36,8 +38,9 @@ public final class ShardMap {
     return host.group(Shards.name(shard)).map(group -> bestFirst(group).stream()
         .filter(live::containsKey)
         .map(name -> new Server(name, live.get(name),
-            !group.hosts().contains(name) || group.restarting().equals(Optional.of(name))))
-        .toList());
+            !group.hosts().contains(name) || group.restarting().equals(Optional.of(name)),
+            host.isUnfit(group.id().name(), name)))
+        .sorted(Comparator.comparing(Server::unfit)).toList());
   }
 
   /** Whether this host hears all others. */
@@ -55,7 +58,8 @@ public final class ShardMap {
     return host.group(Shards.name(shard)).filter(any -> 2 * missed.size() > hosts.size()).stream()
         .flatMap(group -> bestFirst(group).stream())
         .flatMap(name -> missed.stream().filter(one -> one.name().equals(name)))
-        .flatMap(one -> HostLabels.redis(one).map(at -> new Server(one.name(), at, false)).stream())
+        .flatMap(one -> HostLabels.redis(one).stream()
+            .map(at -> new Server(one.name(), at, false, false)))
         .findFirst();
   }
 

@@ -44,7 +44,7 @@ public final class GroupFinder {
   record NoGroup(String reason) implements Found {}
 
   /** {@code generation} is 0 if the group is not known. */
-  record Place(long generation, List<String> hosts) {}
+  public record Place(long generation, List<String> hosts) {}
 
   /** {@code catchUp} completes when {@code known} has all changes that were made before. */
   public GroupFinder(NodeId self, KnownGroups known,
@@ -128,16 +128,17 @@ public final class GroupFinder {
   }
 
   /**
-   * Live hosts come first, and among them the preferred leader. During a move it may have no state
-   * yet, so the client should stay where it is.
+   * Live hosts with a fit replica come first, and among them the preferred leader. During a move it
+   * may have no state yet, so the client should stay where it is.
    */
-  Place place(String name) {
+  public Place place(String name) {
     return known.entry(name).map(group -> {
       NodeId best = group.layout().moving() ? self : group.layout().preferred().host();
       List<NodeId> serving = serving(group);
       return new Place(group.id().generation(), addresses(known.hosts().stream()
           .filter(host -> serving.contains(host.name()))
           .sorted(Comparator.comparing((HostInfo host) -> !host.live())
+              .thenComparing(host -> known.isUnfit(name, host.name()))
               .thenComparing(host -> !host.name().equals(best))).toList()));
     }).orElse(new Place(0, List.of()));
   }
@@ -159,7 +160,7 @@ public final class GroupFinder {
     List<String> own = addresses(all.stream().filter(host -> host.name().equals(self)).toList());
     return new ClientMessage.Hosts(own.isEmpty() ? "" : own.get(0), addresses(all.stream()
         .filter(host -> !host.name().equals(self))
-        .sorted(Comparator.comparing(host -> !host.live() || host.draining())).toList()));
+        .sorted(Comparator.comparing(host -> !host.isReady() || host.draining())).toList()));
   }
 
   private List<String> addresses(List<HostInfo> hosts) {

@@ -2,7 +2,10 @@ package io.synod.serving.host;
 
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.HostInfo;
+import io.synod.api.model.NodeId;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.replica.Condition;
+import io.synod.host.replica.Liveness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +21,7 @@ public final class KnownGroups {
   private final AtomicLong changes = new AtomicLong();
   private volatile Map<String, String> constants = Map.of();
   private volatile List<HostInfo> hosts = List.of();
+  private volatile Liveness liveness = Liveness.UNKNOWN;
 
   public void changed(GroupEntry group) {
     if (!group.isMaster()) {
@@ -29,6 +33,28 @@ public final class KnownGroups {
   public void changed(List<HostInfo> all) {
     hosts = all;
     changes.incrementAndGet();
+  }
+
+  public void changed(Liveness now) {
+    liveness = now;
+    changes.incrementAndGet();
+  }
+
+  /** Whether that host says that others would serve the group better. */
+  public boolean isUnfit(String group, NodeId host) {
+    Condition its = liveness.conditionOf(host);
+    return !its.equals(Condition.GOOD) && entry(group).stream()
+        .flatMap(entry -> entry.layout().all().stream())
+        .noneMatch(copy -> copy.host().equals(host) && its.isFit(copy));
+  }
+
+  /** The hosts that can take a new replica: those that are well, if there are any. */
+  public List<NodeId> takers() {
+    List<NodeId> all = hosts.stream().filter(host -> host.live() && !host.draining())
+        .map(HostInfo::name).toList();
+    Set<NodeId> unwell = liveness.saying(its -> its.isSick() || its.isBehind());
+    return unwell.containsAll(all) ? all
+        : all.stream().filter(host -> !unwell.contains(host)).toList();
   }
 
   public Optional<GroupInfo> group(String name) {

@@ -181,13 +181,14 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
         .orElseThrow(() -> new IOException(self + " has no replica of " + group));
   }
 
-  /** Asks the hosts that have the state, until one can do it. This one needs no network. */
+  /** Asks the hosts with the state, fit ones first, until one can. This one needs no network. */
   private InputStream atReplica(Task task, String name, Long... numbers) throws IOException {
     List<NodeId> hosts = new ArrayList<>(host.known().entry(name).map(GroupFinder::serving)
         .orElseThrow(() -> new IOException("no group is named " + name)));
     List<NodeId> live = liveHosts();
     hosts.retainAll(task != Task.VERIFY && Collections.disjoint(hosts, live) ? liveAtCut : live);
-    hosts.sort(Comparator.comparing(other -> !other.equals(self)));
+    hosts.sort(Comparator.comparing((NodeId other) -> host.known().isUnfit(name, other))
+        .thenComparing(other -> !other.equals(self)));
     List<IOException> failures = new ArrayList<>();
     for (NodeId other : hosts) {
       try {
@@ -322,8 +323,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
       Blocking.await(
           host.<Boolean>ask(request -> host.core().administration().define(order, request)));
     }
-    List<NodeId> hosts = host.known().hosts().stream()
-        .filter(other -> other.live() && !other.draining()).map(HostInfo::name).toList();
+    List<NodeId> hosts = host.known().takers();
     NodeId first = hosts.isEmpty()
         ? self : hosts.get(Math.floorMod(restores.getAndIncrement(), hosts.size()));
     String upload = UUID.randomUUID().toString();

@@ -112,6 +112,11 @@ final class HostHandle implements ServerHost, PortOwner {
   }
 
   @Override
+  public boolean isUnfit(String group, NodeId at) {
+    return host.known().isUnfit(group, at);
+  }
+
+  @Override
   public boolean reachesQuorum(String group) {
     return host.known().reachesQuorum(group);
   }
@@ -218,8 +223,7 @@ final class HostHandle implements ServerHost, PortOwner {
 
   @Override
   public CompletionStage<Overview> overview() {
-    return forCaller(host.ask(
-        request -> host.core().overview(all -> request.done(host.withOwnWarnings(all)))));
+    return forCaller(host.ask(request -> host.core().overview(request::done)));
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
-import io.synod.api.host.Overview;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
@@ -233,6 +232,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void publish(Liveness hosts) {
     liveness = hosts;
+    known.changed(hosts);
   }
 
   @Override
@@ -279,10 +279,9 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
         .capacity(config.node(), parts.budget().disk(), parts.heap(), QueueSpace.ALL).shortage();
   }
 
-  /** Adds what only this process knows. Any thread. */
-  Overview withOwnWarnings(Overview all) {
-    return new Overview(all.hosts(), all.groups(), all.master(), all.problems(),
-        Stream.concat(store.warning().stream(), all.warnings().stream()).toList());
+  @Override
+  public Optional<String> lostFiles() {
+    return store.warning();
   }
 
   NodeResources resources() {

@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
+import io.synod.api.model.NodeId;
 import io.synod.runtime.host.backup.HostedGroups;
 import java.io.InputStream;
 import java.util.Optional;
@@ -14,6 +15,9 @@ public interface ServerHost extends Host {
 
   /** Whether the hosts that this one hears usually suffice for that group. Wakes no replica. */
   boolean reachesQuorum(String group);
+
+  /** Whether the heartbeats of that host say that others would serve the group better. */
+  boolean isUnfit(String group, NodeId host);
 
   /** A fact that the master stores for the life of the cluster, as far as this host knows. */
   Optional<String> constant(String name);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Chooses the host for a copy: first by zone, then by the number of copies, then by name. */
 public final class HostChoice {
@@ -25,6 +26,22 @@ public final class HostChoice {
         .toList();
   }
 
+  /**
+   * The hosts among which an order lets the master choose: the healthiest that suffice for that
+   * shape, and those of the {@code given} ones that are up.
+   */
+  public static List<NodeId> offered(
+      Entries entries, Placer.Absences hosts, List<NodeId> given, Shape shape) {
+    for (List<NodeId> healthy : List.of(hosts.well(), hosts.usable())) {
+      HostChoice choice = new HostChoice(entries, entries.loads(), healthy);
+      if (given.size() + choice.free(given, shape).count() >= shape.roles().size()) {
+        return hosts.live().stream()
+            .filter(host -> healthy.contains(host) || given.contains(host)).toList();
+      }
+    }
+    return List.copyOf(hosts.live());
+  }
+
   public int size() {
     return serving.size();
   }
@@ -35,9 +52,13 @@ public final class HostChoice {
 
   /** The best host besides those that have the other copies. */
   Optional<NodeId> beside(List<NodeId> others, Shape shape) {
+    return free(others, shape).min(Comparator.<NodeId>comparingLong(host -> inZoneOf(host, others))
+        .thenComparingInt(loads::copies));
+  }
+
+  private Stream<NodeId> free(List<NodeId> others, Shape shape) {
     return able(shape).stream().filter(host -> !others.contains(host.name()) && hasRoom(host))
-        .map(HostEntry::name).min(Comparator.<NodeId>comparingLong(host -> inZoneOf(host, others))
-            .thenComparingInt(loads::copies));
+        .map(HostEntry::name);
   }
 
   private List<HostEntry> able(Shape shape) {

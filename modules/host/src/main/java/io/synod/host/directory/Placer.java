@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,6 +29,7 @@ public final class Placer {
   private final Absences absences;
   private final Loads loads;
   private final HostChoice choice;
+  private final HostChoice lastResort;
   private final List<GroupEntry> groups;
   private final Map<String, Order.Place> orders = new LinkedHashMap<>();
   private long moves;
@@ -37,8 +39,27 @@ public final class Placer {
    *
    * @param away down for long enough to replace the copies of groups that have suspended them
    * @param lost down for long enough to replace all their copies
+   * @param sick up, but without the space or the disk for more copies
+   * @param behind up, but not ready because of the copies that they have, or sick a moment ago
+   * @param full without space for as long as the others are away
    */
-  public record Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost) {}
+  public record Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost,
+      Set<NodeId> sick, Set<NodeId> behind, Set<NodeId> full) {
+    /** All live hosts are well. */
+    public Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost) {
+      this(live, away, lost, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    }
+
+    /** Those that get a copy which needs a place. */
+    public List<NodeId> usable() {
+      return live.stream().filter(host -> !sick.contains(host)).toList();
+    }
+
+    /** Those of them that come first. Only they take part in balancing. */
+    public List<NodeId> well() {
+      return usable().stream().filter(host -> !behind.contains(host)).toList();
+    }
+  }
 
   /** Knows what groups tolerate. */
   public interface Health {
@@ -50,11 +71,12 @@ public final class Placer {
     this.entries = entries;
     this.absences = absences;
     this.loads = entries.loads().copy();
-    this.choice = new HostChoice(entries, loads, absences.live());
+    this.choice = new HostChoice(entries, loads, absences.well());
+    this.lastResort = new HostChoice(entries, loads, absences.usable());
     // A group without enough copies cannot carry out a move, and must not hold up others.
     this.groups = entries.groups().stream().filter(one -> health.mayWork(one, this::isUp)).toList();
-    this.moves = (long) movesPerHost * choice.size() - groups.stream()
-        .filter(group -> group.layout().moving() && areUp(group.layout().copies())).count();
+    this.moves = (long) movesPerHost * lastResort.size() - groups.stream()
+        .filter(group -> group.layout().moving() && canMove(group.layout().copies())).count();
   }
 
   /** Nothing, if most hosts seem to be down: then the one that asks is probably cut off. */
@@ -77,10 +99,11 @@ public final class Placer {
 
   private List<Order.Place> orders() {
     replace(this::isLost);
-    replace((group, copy) -> entries.host(copy.host())
-        .filter(host -> host.duty() == HostEntry.Duty.DRAINING).isPresent());
+    replace(this::blocksWrites);
+    replace((group, copy) -> isDrained(copy.host()));
     steady(GroupEntry::isGrowing, this::grow);
-    steady(group -> !group.layout().pinned(), this::improve);
+    steady(group -> !group.layout().pinned()
+        && group.layout().hosts().stream().noneMatch(absences.behind()::contains), this::improve);
     if (orders.isEmpty()) {
       groups.stream().filter(group -> !group.layout().moving() && !group.isMaster())
           .takeWhile(group -> orders.size() < MAX_NEW_LEADERS).forEach(this::lead);
@@ -92,13 +115,26 @@ public final class Placer {
     return absences.live().contains(copy.host()) && entries.exists(copy);
   }
 
-  private boolean areUp(List<Copy> copies) {
-    return copies.stream().allMatch(this::isUp);
+  private boolean canMove(List<Copy> copies) {
+    return copies.stream().allMatch(copy -> isUp(copy) && !absences.sick().contains(copy.host()));
+  }
+
+  private boolean isDrained(NodeId name) {
+    return entries.host(name).filter(host -> host.duty() == HostEntry.Duty.DRAINING).isPresent();
+  }
+
+  private Optional<NodeId> placeBeside(List<NodeId> others, Shape shape) {
+    return choice.beside(others, shape).or(() -> lastResort.beside(others, shape));
   }
 
   private boolean isLost(GroupEntry group, Copy copy) {
     return !entries.exists(copy) || absences.lost().contains(copy.host())
         || group.layout().degraded() && absences.away().contains(copy.host());
+  }
+
+  /** Such a group usually writes to all its copies, and suspends only those that do not answer. */
+  private boolean blocksWrites(GroupEntry group, Copy copy) {
+    return group.shape().mastered() && absences.full().contains(copy.host());
   }
 
   private void replace(BiPredicate<GroupEntry, Copy> mustGo) {
@@ -107,7 +143,7 @@ public final class Placer {
       for (int i = 0; i < copies.size() && mayMove(group); i++) {
         if (mustGo.test(group, copies.get(i))) {
           int position = i;
-          choice.beside(others(group, i), group.shape()).or(() -> emptiedHost(copies.get(position)))
+          placeBeside(others(group, i), group.shape()).or(() -> emptiedHost(copies.get(position)))
               .ifPresent(host -> move(group, position, host));
         }
       }
@@ -122,7 +158,8 @@ public final class Placer {
 
   private void steady(Predicate<GroupEntry> chosen, Consumer<GroupEntry> step) {
     groups.stream().filter(chosen).filter(this::mayMove)
-        .filter(group -> !group.layout().moving() && areUp(group.layout().copies())).forEach(step);
+        .filter(group -> !group.layout().moving() && canMove(group.layout().copies()))
+        .forEach(step);
   }
 
   private boolean mayMove(GroupEntry group) {
@@ -133,7 +170,7 @@ public final class Placer {
   private void grow(GroupEntry group) {
     List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
     for (int i = hosts.size(); i < group.shape().roles().size(); i++) {
-      choice.beside(hosts, group.shape()).ifPresent(hosts::add);
+      placeBeside(hosts, group.shape()).ifPresent(hosts::add);
     }
     if (hosts.size() == group.shape().roles().size()) {
       order(group, hosts, -1, group.layout().leader());
@@ -158,11 +195,11 @@ public final class Placer {
     }
   }
 
-  /** The preference stays with a host that is down, so that a restart changes no entry. */
+  /** The preference stays with a host that is down or unwell, so a restart changes no entry. */
   private void lead(GroupEntry group) {
     Layout layout = group.layout();
     NodeId now = layout.preferred().host();
-    boolean drained = absences.live().contains(now) && !choice.serves(now);
+    boolean drained = absences.live().contains(now) && isDrained(now);
     IntStream.range(0, layout.copies().size())
         .filter(i -> group.shape().roles().get(i).leads() && isUp(layout.copies().get(i))
             && choice.serves(layout.copies().get(i).host()))

@@ -1,7 +1,6 @@
 package io.synod.host.replica;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
-import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
@@ -13,7 +12,6 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.node.NodeCore;
@@ -29,8 +27,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * At the leader of a group: gives it the configuration and the leader that the directory wants, and
- * tells the master when the copies that leave are no longer needed.
+ * At the leader of a group: gives it the configuration that the directory wants, and tells the
+ * master when the copies that leave are no longer needed.
  *
  * <p>The entry may be old. So the keeper notes the last era, lets the master confirm the target,
  * and changes only that era. A target that replaces an unsettled one has a copy that the noted era
@@ -38,21 +36,16 @@ import java.util.function.UnaryOperator;
  * already retired.
  */
 final class GroupKeeper {
-  /** If the preferred replica cannot lead, the group must still serve most of the time. */
-  private static final long TRANSFER_AGAIN_NANOS = Durations.PATIENCE;
   /** The master hears of a complete era a moment after the group. */
   private static final long SETTLE_AGAIN_NANOS = 2 * Schedule.QUICK_ROUND_NANOS;
   /** A founder gets its vote by itself, so thousands of new groups need no change for that. */
   private static final long FOUNDING_NANOS = 3 * Durations.RESEND_MAX;
   /** A change is refused while that of an earlier leader or target ends. */
   private static final int USUAL_REFUSALS = 4;
-  /** Under load no report is quite up to date. */
-  private static final long MAX_LAG = 1_000;
 
   private final NodeCore core;
   private final NodeContext context;
   private final ConfigurationSource configurations;
-  private final WeakLeaderElection election;
   private final TotalOrderBroadcast broadcast;
   private final HostLink host;
   private GroupEntry entry;
@@ -60,7 +53,6 @@ final class GroupKeeper {
   private Configuration onTarget;
   private boolean waiting;
   private long nextTry;
-  private long nextTransfer;
   /** The target of a change that runs. */
   private Optional<List<Long>> changingTo = Optional.empty();
   /** What was decided when the members were first seen to be those of this era. */
@@ -70,16 +62,14 @@ final class GroupKeeper {
   private String lastRefusal = "";
 
   GroupKeeper(NodeCore core, NodeContext context, ConfigurationSource configurations,
-      WeakLeaderElection election, TotalOrderBroadcast broadcast, HostLink host, GroupEntry entry) {
+      TotalOrderBroadcast broadcast, HostLink host, GroupEntry entry) {
     this.core = core;
     this.context = context;
     this.configurations = configurations;
-    this.election = election;
     this.broadcast = broadcast;
     this.host = host;
     this.entry = entry;
     this.nextTry = now();
-    this.nextTransfer = now();
   }
 
   void assign(GroupEntry newer) {
@@ -102,15 +92,6 @@ final class GroupKeeper {
         ? lastRefusal : "";
   }
 
-  /** The replica that should lead in the place of this one, if its host seems fit. */
-  Optional<NodeId> successor() {
-    Copy preferred = entry.layout().preferred();
-    return broadcast.leading() && host.liveness().isSteady(preferred.host())
-        && !entry.restarting().equals(Optional.of(preferred))
-        ? Optional.of(preferred.id()).filter(id -> !id.equals(context.self()))
-        : Optional.empty();
-  }
-
   /** Called regularly while the node is awake. */
   void check(Predicate<NodeId> reachable) {
     if (!broadcast.leading()) {
@@ -127,15 +108,6 @@ final class GroupKeeper {
           new Change.Replace(emptied.get().id(), Seat.of(emptied.get()))::applyTo);
     } else if (entry.layout().moving()) {
       settleIfCopied();
-    } else if (now() - nextTransfer >= 0) {
-      InstanceId decided = broadcast.decided();
-      InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
-      successor().filter(reachable).filter(election.candidates()::contains)
-          .filter(id -> has(id, recent))
-          .ifPresent(id -> {
-            core.succession().prefer(id);
-            nextTransfer = now() + TRANSFER_AGAIN_NANOS;
-          });
     }
   }
 

@@ -23,6 +23,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.Activity;
@@ -44,6 +45,7 @@ import java.util.function.Predicate;
  * the hosts of its peers vouch for it ({@link PeerReplica}).
  */
 public final class HostedReplica implements MessageHandler {
+  private final NodeId hostName;
   private final HostLink host;
   private final Clock clock;
   private final PacedTimers timers;
@@ -67,6 +69,7 @@ public final class HostedReplica implements MessageHandler {
   /** The timers for {@code rounds} may be late, so that the requests of other groups go first. */
   public HostedReplica(NodeId self, HostLink host, Clock clock, Timers timers, Timers rounds) {
     this.peers = new PeerReplicas(self);
+    this.hostName = Copy.named(self).orElseThrow().host();
     this.host = host;
     this.clock = clock;
     this.timers = new PacedTimers(
@@ -109,7 +112,7 @@ public final class HostedReplica implements MessageHandler {
     election = node.layers().election();
     log = node.layers().broadcast();
     activity = node.runsInHost(new ForNode());
-    keeper = new GroupKeeper(node, context, eras, election, log, host, entry);
+    keeper = new GroupKeeper(node, context, eras, log, host, entry);
     variant = new VariantKeeper(node, activity, context, eras, log, host, entry, running);
     activity.hurry();
   }
@@ -207,7 +210,8 @@ public final class HostedReplica implements MessageHandler {
     boolean elects = eras.decidedByLog() || core.tenure().isWatched();
     Predicate<PeerReplica> needed = peer ->
         log.leading() ? !activity.hasEnoughPeers() : leader.equals(Optional.of(peer.id()));
-    if (activity.hasGivenUp() || keeper.successor().isPresent()
+    if (activity.hasGivenUp()
+        || log.leading() && !LeaderWish.successors(variant.entry(), hostName, hosts).isEmpty()
         || core.report().recentWarning().isPresent()
         || peers.any(peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && needed.test(peer))) {
@@ -265,6 +269,10 @@ public final class HostedReplica implements MessageHandler {
 
   private void endOfRound() {
     keeper.check(this::isReachable);
+    if (!keeper.isMoving()) {
+      core.succession().follow(
+          new LeaderWish(variant.entry(), hostName, host.liveness(), this::isReachable));
+    }
     variant.check(state() != ReplicaReport.State.LEADERLESS);
     remindAuxiliaries();
     if (keeper.isMoving() || variant.hasTurn()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class PeerReplicaTest {
   private static final NodeId HOST = NodeId.of("h2");
   private static final long SECOND = 1_000_000_000;
-  private static final Liveness UP = new Liveness(Map.of(HOST, new Liveness.Up(7, true, true)));
+  private static final Liveness UP = up(7, true);
   private static final Message REPORT = new BroadcastMessage.NodeProgress(
       InstanceId.FIRST, InstanceId.FIRST, new Incarnation(5), Era.ZERO);
 
@@ -27,13 +27,17 @@ class PeerReplicaTest {
     return peer.isVouchedFor(hosts);
   }
 
+  private static Liveness up(int run, boolean mutual) {
+    return new Liveness(Map.of(HOST, new Liveness.Up(run, mutual, true)), Map.of());
+  }
+
   @Test
   void aPeerIsVouchedForOnlyWhileTheSameRunOfItsHostHearsThisOne() {
     peer.heard(REPORT, 7);
     assertThat(vouched(UP, 600 * SECOND)).isTrue();
     assertThat(vouched(Liveness.UNKNOWN, 0)).isFalse();
-    assertThat(vouched(new Liveness(Map.of(HOST, new Liveness.Up(8, true, true))), 0)).isFalse();
-    assertThat(vouched(new Liveness(Map.of(HOST, new Liveness.Up(7, false, true))), 0)).isFalse();
+    assertThat(vouched(up(8, true), 0)).isFalse();
+    assertThat(vouched(up(7, false), 0)).isFalse();
     peer.missing();
     assertThat(vouched(UP, 0)).isFalse();
   }

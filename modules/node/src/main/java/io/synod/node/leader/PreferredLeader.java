@@ -22,8 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Moves the leadership to the best member of the {@link LeaderPreference}, above any election. Each
@@ -31,12 +33,17 @@ import java.util.function.Function;
  * the leadership to a better member whose reports have had no gap for long enough.
  *
  * <p>Both must give that member the same rank. So each transfer lowers the rank that the leader has
- * in its own list, and different lists cannot pass the leadership around. Loop thread only.
+ * in its own list, and different lists cannot pass the leadership around.
+ *
+ * <p>Reports would keep a group of a host awake. There a {@link HostPreference} has the list and
+ * knows who is fit, and the probation is the pause between two tries. Loop thread only.
  */
 final class PreferredLeader {
   private static final String CHANNEL = "synod.prefer";
   /** A member has caught up if it has applied what was decided so many ticks ago. */
   private static final int LAG_TICKS = 5;
+  /** The same in instances, for a host. Under load no report of progress is quite up to date. */
+  private static final long LAG_IN_HOST = 1_000;
 
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
@@ -46,10 +53,11 @@ final class PreferredLeader {
   private final PluginMessages messages;
   private final FailureDetector detector;
   private final Conditions node;
-  private final LeaderPreference preference;
   private final Map<NodeId, Probation> probations = new TreeMap<>();
   private final Deque<InstanceId> decided = new ArrayDeque<>();
   private final Set<NodeId> warned = new TreeSet<>();
+  private final Map<NodeId, Long> askedAt = new TreeMap<>();
+  private LeaderPreference preference;
   private long ticks;
   /** Null before the first leader. */
   private Term term;
@@ -65,10 +73,10 @@ final class PreferredLeader {
   /**
    * What the other parts of this node allow.
    *
-   * @param healthy whether the store and the disk of this node allow it to lead
+   * @param healthy whether the store and the disk of a member allow it to lead, as far as known
    * @param changing whether this node is changing the members, or waits for a slow link
    */
-  record Conditions(BooleanSupplier healthy, BooleanSupplier changing) {}
+  record Conditions(Predicate<NodeId> healthy, BooleanSupplier changing) {}
 
   /** Does nothing before {@link #start}. */
   PreferredLeader(NodeContext context, ConfigurationSource configurations,
@@ -83,7 +91,13 @@ final class PreferredLeader {
     this.messages = plugins.messages(CHANNEL, this::onReport);
     this.detector = detector;
     this.node = node;
-    this.preference = LeaderPreference.of(context.settings());
+    adopt(LeaderPreference.of(context.settings()));
+  }
+
+  private void adopt(LeaderPreference wanted) {
+    preference = wanted;
+    probations.clear();
+    askedAt.clear();
     long waitNanos = context.settings().nanos(LeaderPreference.AFTER);
     preference.order().forEach(id -> probations.put(id, new Probation(waitNanos)));
   }
@@ -107,15 +121,39 @@ final class PreferredLeader {
     }
     if (leads()) {
       detector.records().keepFitnessOf(election.candidates());
-      dueSuccessor().ifPresent(this::transferTo);
+      dueSuccessor(detector::hasBeenFit).ifPresent(successor -> {
+        context.log().info("handing leadership to " + successor + ", because "
+            + LeaderPreference.PREFER.key() + " ranks it higher, and it is healthy and has caught"
+            + " up");
+        transferTo(successor);
+      });
     } else if (probations.containsKey(context.self()) && isFit()) {
       election.leader().ifPresent(this::report);
     }
   }
 
+  /** In a host, this takes the place of the ticks. */
+  void follow(HostPreference host) {
+    List<NodeId> order = host.order();
+    if (!order.equals(preference.order())) {
+      adopt(new LeaderPreference(order));
+    }
+    if (broadcast.leading()) {
+      dueSuccessor((id, nanos) -> host.isFit(id) && couldTakeOver(id)
+          && (!askedAt.containsKey(id) || context.clock().nanos() - askedAt.get(id) >= nanos))
+          .ifPresent(this::transferTo);
+    }
+  }
+
+  private boolean couldTakeOver(NodeId member) {
+    return node.healthy().test(member) && election.candidates().contains(member)
+        && broadcast.progressOf(member).filter(its -> its.active().equals(configurations.active())
+            && broadcast.decided().number() - its.decided().number() <= LAG_IN_HOST).isPresent();
+  }
+
   private boolean isFit() {
     Configuration active = active();
-    if (!active.mayLead(context.self()) || !node.healthy().getAsBoolean()) {
+    if (!active.mayLead(context.self()) || !node.healthy().test(context.self())) {
       return false;
     }
     if (support == null || !support.configuration().equals(active)) {
@@ -161,11 +199,11 @@ final class PreferredLeader {
   }
 
   /** Waits for the best member that is steady, so that the leadership moves only once. */
-  private Optional<NodeId> dueSuccessor() {
+  private Optional<NodeId> dueSuccessor(BiPredicate<NodeId, Long> hasBeenFit) {
     return preference.order().stream()
         .filter(id -> preference.prefers(id, context.self()))
-        .filter(id -> detector.hasBeenFit(id, probations.get(id).steadyNanos())).findFirst()
-        .filter(id -> detector.hasBeenFit(id, probations.get(id).nanos()))
+        .filter(id -> hasBeenFit.test(id, probations.get(id).steadyNanos())).findFirst()
+        .filter(id -> hasBeenFit.test(id, probations.get(id).nanos()))
         .filter(id -> !node.changing().getAsBoolean());
   }
 
@@ -175,8 +213,7 @@ final class PreferredLeader {
     }
     asked = successor;
     detector.records().keepFitnessOf(List.of());
-    context.log().info("handing leadership to " + successor + ", because "
-        + LeaderPreference.PREFER.key() + " ranks it higher, and it is healthy and has caught up");
+    askedAt.put(successor, context.clock().nanos());
     election.transferTo(successor);
   }
 

@@ -1,13 +1,13 @@
 package io.synod.node.leader;
 
 /** For how long a preferred member must be fit before it takes over. Failed tries double it. */
-final class Probation {
+public final class Probation {
   private static final int MAX_DOUBLINGS = 6;
 
   private final long firstNanos;
   private int doublings;
 
-  Probation(long firstNanos) {
+  public Probation(long firstNanos) {
     this.firstNanos = firstNanos;
   }
 
@@ -16,12 +16,12 @@ final class Probation {
     return firstNanos / 2;
   }
 
-  long nanos() {
+  public long nanos() {
     return firstNanos << doublings;
   }
 
   /** It has lost the leadership to a worse member after that time, or has not taken it at all. */
-  void lost(long ledNanos) {
+  public void lost(long ledNanos) {
     boolean early = ledNanos < firstNanos << MAX_DOUBLINGS;
     doublings = early ? Math.min(MAX_DOUBLINGS, doublings + 1) : 0;
   }

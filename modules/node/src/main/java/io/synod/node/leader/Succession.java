@@ -33,7 +33,8 @@ public final class Succession {
     this.election = layers.election();
     this.tracker = peers.eras();
     PreferredLeader.Conditions conditions = new PreferredLeader.Conditions(
-        () -> mayLead.getAsBoolean() && peers.disks().of(self) == DiskState.GOOD, busy);
+        id -> (!id.equals(self) || mayLead.getAsBoolean())
+            && peers.disks().of(id) == DiskState.GOOD, busy);
     this.preferred = new PreferredLeader(layers.context(), layers.configurations(),
         layers.quorums(), election, layers.broadcast(), plugins, peers.detector(), conditions);
   }
@@ -44,6 +45,11 @@ public final class Succession {
 
   public void onLeader(NodeId leader) {
     preferred.onLeader(leader);
+  }
+
+  /** In a host: call it in each round in which the leader may change. */
+  public void follow(HostPreference host) {
+    preferred.follow(host);
   }
 
   /** The node that this one follows. */

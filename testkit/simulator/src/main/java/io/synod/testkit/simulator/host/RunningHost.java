@@ -232,6 +232,7 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public void publish(Liveness hosts) {
     liveness = hosts;
+    clients.known().changed(hosts);
   }
 
   @Override
