@@ -40,6 +40,11 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   }
 
   @Override
+  public Optional<String> shortage() {
+    return inner.shortage();
+  }
+
+  @Override
   public void publish(Liveness hosts) {
     inner.publish(hosts);
   }

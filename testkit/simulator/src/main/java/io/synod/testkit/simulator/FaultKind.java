@@ -159,6 +159,8 @@ public enum FaultKind {
    * need {@link Simulation#operator}, unless at most eight kinds are allowed.
    */
   SMALL_LIMITS,
+  /** A host stays up, but is short of space, has a bad disk, is behind, or has lost one link. */
+  SICK_HOST,
   /** As many members fail as the status says that the cluster tolerates. */
   TRUSTED_STATUS,
   /** The operator restarts each member as soon as the one before is ready. */

@@ -35,6 +35,7 @@ public final class SimulatedDisk implements RecordDisk {
   private long generation;
   private Force running;
   private long dropBefore;
+  private boolean almostFull;
   private long room = Long.MAX_VALUE;
   private long size = Long.MAX_VALUE;
   private long longestForce;
@@ -120,6 +121,15 @@ public final class SimulatedDisk implements RecordDisk {
     room = bytes;
   }
 
+  /** Until {@link #heal}, only a part of the reserve is free. No write fails. */
+  public void fillToReserve() {
+    almostFull = true;
+  }
+
+  public boolean isAlmostFull() {
+    return almostFull;
+  }
+
   /** Whether a fault limits the free space. */
   public boolean isLimited() {
     return freeBytes() != Long.MAX_VALUE;
@@ -129,8 +139,8 @@ public final class SimulatedDisk implements RecordDisk {
   public DiskSpace space(NodeId self, LongSupplier nanos) {
     long total = 1L << 13 + snapshots.nextInt(4);
     return new DiskSpace(
-        self, new DiskSpace.Size(total, total / 32, false), this::freeBytes, nanos,
-        EventLog.NONE);
+        self, new DiskSpace.Size(total, total / 32, false),
+        () -> almostFull ? total / 8 : freeBytes(), nanos, EventLog.NONE);
   }
 
   /** Until {@link #heal}, journal and snapshot together may have so many bytes. */
@@ -230,6 +240,7 @@ public final class SimulatedDisk implements RecordDisk {
 
   /** Shortens a force that would take long, and ends the lack of space. */
   public void heal() {
+    almostFull = false;
     free();
     size = Long.MAX_VALUE;
     if (running != null) {

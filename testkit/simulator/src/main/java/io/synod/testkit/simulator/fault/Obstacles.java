@@ -32,6 +32,8 @@ public final class Obstacles {
     boolean stable = options.processes().apply(options.variant()).stable();
     if (FaultGroups.ofPassives().contains(kind) && !traits.hasPassive()) {
       return Optional.of(NO_PASSIVES);
+    } else if (kind == FaultKind.SICK_HOST) {
+      return Optional.of("it needs hosts; add --hosts");
     } else if (FaultGroups.lasting().contains(kind) && options.script() != null) {
       return Optional.of("the run follows a script");
     } else if (!stable && FaultGroups.ofStores().contains(kind)) {

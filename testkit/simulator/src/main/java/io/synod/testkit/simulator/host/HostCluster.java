@@ -179,6 +179,7 @@ public final class HostCluster implements Subject {
     List<Phase> all = new ArrayList<>(
         List.of(finalizing.completion(), Phase.of(FaultKind.IDLE, faults, this::rest)));
     all.addAll(new HostProcedures(world, options, faults).phases());
+    all.add(new SickHost(world).phase(faults));
     return all;
   }
 

@@ -1,6 +1,9 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupId;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Traffic;
+import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.Request;
@@ -22,12 +25,13 @@ final class HostGateway {
 
   private final RunningHost host;
   private final KnownGroups known = new KnownGroups();
+  private final GroupFinder finder;
   private final HostClients clients;
   private final ClientPort port;
 
   HostGateway(HostWorld world, RunningHost host) {
     this.host = host;
-    GroupFinder finder = new GroupFinder(host.name(), known, this::replica,
+    this.finder = new GroupFinder(host.name(), known, this::replica,
         () -> ask((core, request) -> core.administration().catchUp(request)), true,
         millis -> task -> world.simulator.after(millis * EventSimulator.MILLI, task));
     long bytes = GatewayLoop.drawBytes(world.simulator.stream("clients of " + host.name()));
@@ -68,6 +72,12 @@ final class HostGateway {
 
   void ended(ServingReplica replica) {
     clients.ended(replica);
+  }
+
+  /** The host to which this one sends the clients of that group. */
+  Optional<NodeId> recommended(GroupId group) {
+    return finder.place(group.name()).hosts().stream().findFirst()
+        .map(address -> NodeId.of(PeerAddress.parse(address).host()));
   }
 
   KnownGroups known() {

@@ -230,6 +230,11 @@ final class RunningHost implements HostContext.Environment {
   }
 
   @Override
+  public Optional<String> shortage() {
+    return disk().main().isAlmostFull() ? Optional.of("the disk is almost full") : host.fullHeap();
+  }
+
+  @Override
   public void publish(Liveness hosts) {
     liveness = hosts;
     clients.known().changed(hosts);
@@ -265,6 +270,7 @@ final class RunningHost implements HostContext.Environment {
     }
     RunningReplica replica = new RunningReplica(world, this, plan);
     replicas.put(plan.copy().number(), replica);
+    host.started(replica);
     return replica;
   }
 

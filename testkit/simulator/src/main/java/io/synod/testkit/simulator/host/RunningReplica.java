@@ -15,6 +15,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.replica.HostedReplica;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
+import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
@@ -128,7 +129,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       }
     });
     node = SimulatedReplica.of(
-        variant, parts, Surroundings.none().with(network).inHostsAt(plan.level()));
+        variant, parts, Surroundings.none().with(network).with(heap()).inHostsAt(plan.level()));
     process = parts.finished(node);
     gateway = GatewayLoop.gateway(
         node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
@@ -142,6 +143,15 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     node.core().replication().compareWithin(host.comparisons());
     replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
         era -> world.shapes.running(plan.shape(), era));
+  }
+
+  private OwnSpace heap() {
+    return new OwnSpace() {
+      @Override
+      public Optional<String> fullHeap() {
+        return host.machine().fullHeap();
+      }
+    };
   }
 
   private NodeInputs inputs() throws IOException {

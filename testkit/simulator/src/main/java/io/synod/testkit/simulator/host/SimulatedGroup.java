@@ -29,12 +29,14 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.fault.ClocksSetWhileRunning;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.machine.FarDeadline;
 import io.synod.testkit.simulator.node.ChainUsed;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.node.SwapsUsed;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.workload.FirstApplications;
+import io.synod.testkit.simulator.workload.LocalSubmitter;
 import io.synod.testkit.simulator.workload.LogConsumer;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.SimulatedClock;
@@ -69,6 +71,7 @@ final class SimulatedGroup implements ViolationReporter {
   private final SimulatedPassiveAcceptors passives;
   private final Optional<Workload> workload;
   private final Optional<LogConsumer> consumer;
+  private final FarDeadline farDeadline = new FarDeadline();
   private final Map<NodeId, Integer> starts = new TreeMap<>();
   private final Map<NodeId, SimulatedClock> clocks = new TreeMap<>();
   private final Set<NodeId> auxiliaries = new TreeSet<>();
@@ -181,7 +184,11 @@ final class SimulatedGroup implements ViolationReporter {
   CheckedStateMachine machine(NodeRun run) {
     return new CheckedStateMachine(run, observer,
         world.program.map(own -> own.release(id().name(), run)).orElse(world.application),
-        machines);
+        machines).with(farDeadline);
+  }
+
+  FarDeadline farDeadline() {
+    return farDeadline;
   }
 
   /** An era that a replica asks for may be made after its crash. */
@@ -223,10 +230,18 @@ final class SimulatedGroup implements ViolationReporter {
 
   /** Makes a client read under the lease at that host. */
   void leaseRead(NodeId host) {
+    workload.ifPresent(clients -> endpointAt(host).ifPresent(clients::leaseRead));
+  }
+
+  /** The program that submits commands at that host. */
+  Optional<LocalSubmitter> submitterAt(NodeId host) {
+    return workload.flatMap(clients -> endpointAt(host).map(clients::submitter));
+  }
+
+  private Optional<Integer> endpointAt(NodeId host) {
     List<NodeId> hosts = serving().stream().map(Copy::host).toList();
-    int endpoint = hosts.size() - 1 - hosts.indexOf(host);
-    workload.filter(any -> endpoint < first.shape().roles().size())
-        .ifPresent(clients -> clients.leaseRead(endpoint));
+    return Optional.of(hosts.size() - 1 - hosts.indexOf(host))
+        .filter(endpoint -> endpoint < first.shape().roles().size());
   }
 
   /** The next leader reads each era from the complete one on, so their copies must stay. */

@@ -28,6 +28,8 @@ final class SimulatedHost extends SimulatedMachine {
   /** The operations on the disk in a collection of the journal, or in a removal. */
   private static final int HOUSEKEEPING_STEPS = 12;
   private static final int ZONES = 3;
+  /** Too short for a disk that hangs. */
+  private static final long LIMP = 3 * EventSimulator.SECOND;
 
   private final HostWorld world;
   private final HostDisk disk;
@@ -41,6 +43,8 @@ final class SimulatedHost extends SimulatedMachine {
   private int starts;
   private int startStepsToCrash = -1;
   private long turnCost;
+  private boolean heapIsFull;
+  private long starvedUntil;
   /** How the configuration file of the current run changes the variants; usually empty. */
   private Optional<UnaryOperator<Variant>> file = Optional.empty();
 
@@ -155,6 +159,34 @@ final class SimulatedHost extends SimulatedMachine {
     replicas().forEach(replica -> replica.pause(nanos, true));
   }
 
+  /** Until {@link #heal}. */
+  void fillHeap() {
+    heapIsFull = true;
+  }
+
+  /** Replicas that start within that time get no thread until it is over. */
+  void starve(long nanos) {
+    starvedUntil = world.simulator.now() + nanos;
+  }
+
+  void started(RunningReplica replica) {
+    if (starvedUntil > world.simulator.now()) {
+      replica.pause(starvedUntil - world.simulator.now(), false);
+    }
+  }
+
+  Optional<String> fullHeap() {
+    return heapIsFull ? Optional.of("the heap of " + id() + " is almost full") : Optional.empty();
+  }
+
+  /** Within that time, forces end only every few seconds. */
+  void limp(long nanos) {
+    if (nanos >= LIMP) {
+      hang(LIMP - 100 * EventSimulator.MILLI);
+      world.simulator.after(LIMP, () -> limp(nanos - LIMP));
+    }
+  }
+
   /** No force of the journal ends within that time. */
   void hang(long nanos) {
     world.log(() -> "the disk of " + id() + " hangs");
@@ -185,6 +217,8 @@ final class SimulatedHost extends SimulatedMachine {
       crash();
     }
     turnCost = 0;
+    heapIsFull = false;
+    starvedUntil = 0;
     startStepsToCrash = -1;
     clock().rate(1.0);
     disk.heal();

@@ -41,12 +41,19 @@ public final class CheckedStateMachine implements StateMachine {
   private long notes;
   private long digest;
   private long deadline;
+  private FarDeadline far = new FarDeadline();
 
   public CheckedStateMachine(
       NodeRun run, Observer observer, Application application, MachineObserver watcher) {
     this.run = run;
     this.observer = observer;
     this.machine = new WatchedMachine(run, application, watcher);
+  }
+
+  /** Before its first command. */
+  public CheckedStateMachine with(FarDeadline ofGroup) {
+    far = ofGroup;
+    return this;
   }
 
   /** A command of the machine together with its identity in the ledger. */
@@ -120,8 +127,9 @@ public final class CheckedStateMachine implements StateMachine {
     digest = TraceHash.mix(digest, TraceHash.mix(applied.origin(), applied.sequence()));
     instance = context.instance();
     observer.applied(run, instance, applied, new Observer.Step(count, digest));
-    if (deadline <= context.timeMillis()) {
-      deadline = context.timeMillis() + SHORTEST_DEADLINE * (1 + count % DEADLINES);
+    OptionalLong distant = far.onCommand(count, context.timeMillis());
+    if (deadline <= context.timeMillis() || distant.isPresent()) {
+      deadline = distant.orElse(context.timeMillis() + SHORTEST_DEADLINE * (1 + count % DEADLINES));
       observer.deadline(run, deadline);
     }
     return counted(machine.apply(context, point(), content));
@@ -167,6 +175,7 @@ public final class CheckedStateMachine implements StateMachine {
 
   @Override
   public OptionalLong nextDeadlineMillis(long timeMillis) {
+    far.onLogTime(timeMillis);
     OptionalLong next = machine.nextDeadlineMillis(point(), timeMillis);
     next.ifPresent(at -> observer.deadline(run, at));
     return deadline <= timeMillis || next.isPresent() && next.getAsLong() < deadline

@@ -98,7 +98,8 @@ public final class SimulatedReplica implements NodeProcess {
     DiskSpace disk = parts.unaltered().snapshots() instanceof SnapshotDriver driver
         ? driver.space() : DiskSpace.unlimited(self);
     Capacity capacity =
-        new Capacity(self, disk, now -> false, QueueSpace.ALL, parts.context().clock()::nanos);
+        new Capacity(self, disk, now -> process.space().fullHeap().isPresent(), QueueSpace.ALL,
+            parts.context().clock()::nanos);
     return new SimulatedReplica(
         new NodeCore(layers, around.with(new ProcessSpace(capacity, () -> false))), layers,
         capacity);
