@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The host h1 of three, which shows the groups that a test gives it, and only notes changes. */
@@ -116,6 +117,9 @@ public class FakeHost implements ServerHost {
   public boolean isUnfit(String group, NodeId at) {
     return false;
   }
+
+  @Override
+  public void watchPort(Supplier<Optional<String>> shortage) {}
 
   @Override
   public boolean reachesQuorum(String group) {

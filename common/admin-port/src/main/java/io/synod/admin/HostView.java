@@ -55,7 +55,8 @@ final class HostView {
     fields.put("master", overview.master().map(master -> label(master.health())).orElse(null));
     fields.put("hosts", overview.hosts().size());
     fields.put("hostsDown", overview.countHosts(host -> !host.live()));
-    fields.put("hostsNotReady", overview.countHosts(host -> !host.health().isReady()));
+    fields.put("hostsNotReady",
+        overview.countHosts(host -> !host.name().equals(self) && !host.health().isReady()));
     fields.put("groups", overview.groups().size());
     fields.putAll(groupsByHealth());
     fields.put("moving", overview.countGroups(group -> group.info().moving()));

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class DiskWatch {
   /** A disk can be slow for a moment. */
   private static final long HANGS_NANOS = 4 * Durations.WATCH;
-  /** Of one late answer, or of several in a row. */
+  /** Of one late answer, or of several soon after each other. */
   private static final long SLOW_NANOS = 2 * Durations.WATCH;
 
   private final HostContext context;
@@ -19,7 +19,7 @@ final class DiskWatch {
   /** Since the last question, in time in which this host ran. */
   private long waited;
   private boolean asking;
-  /** The time of the late answers since the last prompt one. */
+  /** The time of the recent late answers. With nothing to write, a slow disk answers at once. */
   private long late;
   private long warnsFor;
 
@@ -36,7 +36,7 @@ final class DiskWatch {
     boolean hung = hangs();
     waited += intervalNanos;
     boolean isSlow = asking && waited >= Durations.WATCH && late + waited >= SLOW_NANOS;
-    warnsFor = isSlow ? HANGS_NANOS : Math.max(0, warnsFor - intervalNanos);
+    warnsFor = isSlow ? Durations.PATIENCE : Math.max(0, warnsFor - intervalNanos);
     if (!hung) {
       problem().ifPresent(context.log()::warn);
     }
@@ -51,7 +51,7 @@ final class DiskWatch {
     if (hangs()) {
       context.log().info("the disk answers again");
     }
-    late = waited >= Durations.WATCH ? late + waited : 0;
+    late = waited >= Durations.WATCH ? late + waited : late / 2;
     asking = false;
   }
 

@@ -93,6 +93,11 @@ public record HostContext(
       return Optional.empty();
     }
 
+    /** Why a port of this process rejects writes that the replicas would still take. */
+    default Optional<String> shortageOfPort() {
+      return Optional.empty();
+    }
+
     /** Makes that the result of {@link #liveness}, before any task that is posted later runs. */
     void publish(Liveness hosts);
 

@@ -152,9 +152,10 @@ public final class HostCore {
   }
 
   private void announceCondition() {
-    Condition.Extent extent = shortage.isPresent() ? Condition.Extent.FULL
+    Optional<String> full = shortage.or(context.environment()::shortageOfPort);
+    Condition.Extent extent = full.isPresent() ? Condition.Extent.FULL
         : disk.warning().isPresent() ? Condition.Extent.SLOW : Condition.Extent.LISTED;
-    Health own = new Health(ownProblems().stream().findFirst(), disk.warning());
+    Health own = new Health(ownProblems().stream().findFirst().or(() -> full), disk.warning());
     peers.condition(selfCheck.condition(own, extent, peers.liveness()));
   }
 
@@ -325,8 +326,10 @@ public final class HostCore {
 
   /** Asks all live hosts. */
   public void overview(Consumer<Overview> then) {
-    selfCheck.forget(); // whoever sees that this host is ready expects that the others know it
-    announceCondition();
+    if (!peers.liveness().conditionOf(context.self()).unfit().isEmpty()) {
+      selfCheck.forget(); // whoever sees that this host is ready expects that the others know it
+      announceCondition();
+    }
     new Overviews(context, records.entries(), judge, readiness, peers, calls)
         .collect(ownProblems(), names.warnings(), then);
   }

@@ -4,6 +4,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Condition;
 import io.synod.host.replica.Liveness;
@@ -60,10 +61,15 @@ final class SelfCheck {
     if (now - nextCheck >= 0) {
       nextCheck = now + PAUSE_PER_GROUP_NANOS * entries.size();
       unfit = findUnfit(now);
-      problem = unfit.isEmpty() && unheard.isEmpty() ? Optional.empty()
+      problem = unfit.isEmpty() && hearsMaster(hosts) ? Optional.empty()
           : readiness.of(new GroupReports(entries, judge, hosts, presumed(hosts))).problem();
     }
     return new Condition(own.and(new Health(problem, Optional.empty())), extent, unfit, unheard);
+  }
+
+  private boolean hearsMaster(Liveness hosts) {
+    return entries.group(GroupEntry.MASTER.name()).stream()
+        .allMatch(master -> judge.mayWork(master, copy -> !hosts.isDown(copy.host())));
   }
 
   private Stream<Copy> copies() {

@@ -37,6 +37,7 @@ final class StatusFindings {
   private void addGroups(JsonNode status) {
     addCount(problems, status.path("unavailable"), "group", "unavailable");
     addCount(warnings, status.path("hostsDown"), "host", "down");
+    addCount(warnings, status.path("hostsNotReady"), "host", "not ready");
     addCount(warnings, status.path("degraded"), "group", "short of a replica");
     String master = status.path("master").asText();
     if (master.equals("unavailable")) {

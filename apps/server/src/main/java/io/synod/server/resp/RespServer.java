@@ -96,6 +96,7 @@ public final class RespServer implements AutoCloseable {
   public RespServer(ServerHost host, ShardKeeper keeper, Settings settings) {
     this(new ShardedKeyspace(host, new Shards(settings.get(ServerSettings.KV_SHARDS)), keeper),
         new PortSecurity(host, settings), settings, host.resources());
+    host.watchPort(() -> health().problem());
   }
 
   private RespServer(

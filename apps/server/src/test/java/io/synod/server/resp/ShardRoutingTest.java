@@ -40,6 +40,7 @@ class ShardRoutingTest {
 
   private final List<FakeNode> nodes = List.of(new FakeNode(), new FakeNode());
   private volatile List<NodeId> wanted = List.of(H1, H2);
+  private volatile List<NodeId> unfit = List.of();
   private volatile boolean otherIsUp = true;
   private volatile boolean hasQuorum = true;
   private RespServer server;
@@ -101,6 +102,16 @@ class ShardRoutingTest {
     nodes.get(0).cutOff();
     Awaitility.await().until(() -> client.ask("GET", FIRST).equals("-MOVED 5061 h2:6379"));
     otherIsUp = false;
+    assertThat(client.ask("GET", FIRST)).isEqualTo("$-1");
+  }
+
+  @Test
+  void anUnfitCopyIsAnnouncedAndServesOnlyIfNoneIsFit() throws IOException {
+    unfit = List.of(H1);
+    assertThat(client.ask("CLUSTER", "SLOTS")).startsWith("*1 *3 :0 :16383 *4 $2 h2 :6379");
+    assertThat(client.ask("GET", FIRST)).isEqualTo("-MOVED 5061 h2:6379");
+    unfit = List.of(H1, H2);
+    assertThat(client.ask("CLUSTER", "SLOTS")).startsWith("*1 *3 :0 :16383 *4 $2 h1 :6379");
     assertThat(client.ask("GET", FIRST)).isEqualTo("$-1");
   }
 
@@ -225,6 +236,11 @@ class ShardRoutingTest {
       List<NodeId> now = wanted;
       return Optional.of(name).filter(names::contains).map(known ->
           new GroupInfo(new GroupId(name, 1), "multi-paxos", now, List.of(), now.get(0), false));
+    }
+
+    @Override
+    public boolean isUnfit(String group, NodeId at) {
+      return unfit.contains(at);
     }
 
     @Override

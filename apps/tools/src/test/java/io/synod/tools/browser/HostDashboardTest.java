@@ -66,7 +66,8 @@ class HostDashboardTest {
 
   private AdminServer server() throws Exception {
     Overview overview = new Overview(IntStream.range(0, HOSTS).mapToObj(i -> new HostInfo(host(i),
-        new PeerAddress("10.0.0." + i, 7371), MARKUP, new TreeMap<>(), i < 4, i == 2, 0, 0))
+        new PeerAddress("10.0.0." + i, 7371), MARKUP, new TreeMap<>(), i < 4, i == 2, 0, 0,
+        i == 3 ? Health.failing("full " + MARKUP) : Health.GOOD))
         .toList(), IntStream.range(0, 10_000).mapToObj(HostDashboardTest::group).toList(),
         Optional.of(group(0)), List.of());
     ServerHost host = (ServerHost) Proxy.newProxyInstance(ServerHost.class.getClassLoader(),
@@ -101,6 +102,8 @@ class HostDashboardTest {
       shows(browser, "#health", "1 group is unavailable");
       shows(browser, "#hosts article", "down");
       shows(browser, "#hosts article", MARKUP);
+      shows(browser, "#hosts .bad + .bad", "not ready");
+      shows(browser, "#hosts .trouble", "full " + MARKUP);
       shows(browser, "#groups tr", "shop-7777");
       shows(browser, "#groups tr", MARKUP);
       assertThat(browser.evaluate("document.getElementById('grid').clientHeight < 400"))

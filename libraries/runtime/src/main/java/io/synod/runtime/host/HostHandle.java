@@ -117,6 +117,11 @@ final class HostHandle implements ServerHost, PortOwner {
   }
 
   @Override
+  public void watchPort(Supplier<Optional<String>> shortage) {
+    host.watchPort(shortage);
+  }
+
+  @Override
   public boolean reachesQuorum(String group) {
     return host.known().reachesQuorum(group);
   }

@@ -93,6 +93,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final CompletableFuture<Void> booted = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private volatile Liveness liveness = Liveness.UNKNOWN;
+  private volatile Supplier<Optional<String>> port = Optional::empty;
 
   private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
       throws StorageException {
@@ -282,6 +283,15 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public Optional<String> lostFiles() {
     return store.warning();
+  }
+
+  @Override
+  public Optional<String> shortageOfPort() {
+    return port.get();
+  }
+
+  void watchPort(Supplier<Optional<String>> shortage) {
+    port = shortage;
   }
 
   NodeResources resources() {

@@ -7,6 +7,7 @@ import io.synod.runtime.host.backup.HostedGroups;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** What Synod's own server needs of a host, beyond the API. Every started host implements it. */
 public interface ServerHost extends Host {
@@ -18,6 +19,9 @@ public interface ServerHost extends Host {
 
   /** Whether the heartbeats of that host say that others would serve the group better. */
   boolean isUnfit(String group, NodeId host);
+
+  /** Sets what says why a port rejects writes, so that the heartbeats tell the other hosts. */
+  void watchPort(Supplier<Optional<String>> shortage);
 
   /** A fact that the master stores for the life of the cluster, as far as this host knows. */
   Optional<String> constant(String name);

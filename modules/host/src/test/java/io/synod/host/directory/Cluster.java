@@ -20,6 +20,9 @@ final class Cluster {
   final Set<NodeId> live = new TreeSet<>();
   final Set<NodeId> away = new TreeSet<>();
   final Set<NodeId> lost = new TreeSet<>();
+  final Set<NodeId> sick = new TreeSet<>();
+  final Set<NodeId> behind = new TreeSet<>();
+  final Set<NodeId> full = new TreeSet<>();
   private final List<NodeId> founders;
   private long tokens;
 
@@ -75,7 +78,7 @@ final class Cluster {
   }
 
   Placer.Absences absences() {
-    return new Placer.Absences(live, away, lost);
+    return new Placer.Absences(live, away, lost, sick, behind, full);
   }
 
   /** Lets all moves succeed; returns how many copies were made. */

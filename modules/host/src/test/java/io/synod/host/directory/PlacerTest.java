@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.model.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PlacerTest {
@@ -57,6 +58,49 @@ class PlacerTest {
     cluster.lost.add(host(3));
     cluster.rest();
     assertThat(cluster.copies()).containsExactly(30, 30, 0);
+  }
+
+  @Test
+  void aSickHostGetsNoCopyAndKeepsItsOwnUntilItIsDrained() {
+    cluster.create(12, 3);
+    cluster.join(4, 4, "");
+    cluster.sick.add(host(4));
+    cluster.assign(1, HostEntry.Duty.DRAINING);
+    assertThat(cluster.rest()).isZero();
+    cluster.sick.clear();
+    cluster.sick.add(host(1));
+    cluster.rest();
+    assertThat(cluster.copies()).containsExactly(0, 12, 12, 12);
+  }
+
+  @Test
+  void aHostThatIsBehindGetsOnlyCopiesThatHaveNoOtherPlace() {
+    cluster.create(12, 3);
+    cluster.join(4, 4, "");
+    cluster.behind.add(host(4));
+    assertThat(cluster.rest()).isZero();
+    cluster.assign(1, HostEntry.Duty.DRAINING);
+    assertThat(cluster.rest()).isEqualTo(13);
+  }
+
+  @Test
+  void groupsWithAMasterLeaveAFullHost() {
+    cluster.create(30, 2);
+    cluster.sick.add(host(3));
+    assertThat(cluster.rest()).isZero();
+    cluster.full.add(host(3));
+    cluster.rest();
+    assertThat(cluster.copies()).containsExactly(30, 30, 0);
+  }
+
+  @Test
+  void aNewGroupGetsTheHealthiestHostsThatSuffice() {
+    cluster.sick.add(host(1));
+    cluster.behind.add(host(2));
+    assertThat(Stream.of(1, 2, 3).map(copies -> HostChoice.offered(
+        cluster.entries(), cluster.absences(), List.of(), Cluster.shape(copies, false))))
+        .containsExactly(
+            List.of(host(3)), List.of(host(2), host(3)), List.of(host(1), host(2), host(3)));
   }
 
   @Test
