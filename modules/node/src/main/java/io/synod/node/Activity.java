@@ -67,6 +67,12 @@ public final class Activity {
 
     /** Whether that peer runs, and would have spoken if its last report were outdated. */
     boolean vouchesFor(NodeId peer);
+
+    /** Whether the host of that member, which may be this node, needs seconds for an fsync. */
+    boolean hasSlowDisk(NodeId member);
+
+    /** The same for an almost full disk or heap. */
+    boolean lacksSpace(NodeId member);
   }
 
   private final Host host;

@@ -379,6 +379,8 @@ public final class NodeCore implements MessageHandler {
     health.diagnosis().runsInHost();
     peers.detector().records()
         .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
+    peers.detector().records().sickDisksFrom(
+        id -> host.hasSlowDisk(id) || host.lacksSpace(id) && peers.disks().wasLastFull(id));
     return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
   }
 

@@ -35,6 +35,7 @@ record FailedMembers(
         case SILENT -> " does not answer";
         case STORE_WITHOUT_VOTE -> " has no vote with its store";
         case DOES_NOT_VOTE -> " does not vote";
+        case SICK -> " has a full or slow disk";
       });
       return Suspension.suspend(latest.last(), member);
     });

@@ -171,7 +171,8 @@ class SharedJournalTest {
   void aLostOrShortenedColdJournalIsRefused() throws Exception {
     withAnIdleOwnerInTheColdJournal();
     disks.cold().records.pollLastEntry();
-    assertThatThrownBy(disks::recover).hasMessageContainingAll("1 to 3", "has 1 to 2", "empty");
+    assertThatThrownBy(disks::recover)
+        .hasMessageContainingAll("1 to 3", "has 1 to 2", "keep the directory");
     disks.cold().records.clear();
     assertThatThrownBy(disks::recover).hasMessageContainingAll("cold journal", "none of them");
   }

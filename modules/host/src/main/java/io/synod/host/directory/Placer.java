@@ -99,7 +99,7 @@ public final class Placer {
 
   private List<Order.Place> orders() {
     replace(this::isLost);
-    replace(this::blocksWrites);
+    replace(this::isShortOfSpace);
     replace((group, copy) -> isDrained(copy.host()));
     steady(GroupEntry::isGrowing, this::grow);
     steady(group -> !group.layout().pinned()
@@ -132,8 +132,8 @@ public final class Placer {
         || group.layout().degraded() && absences.away().contains(copy.host());
   }
 
-  /** Such a group usually writes to all its copies, and suspends only those that do not answer. */
-  private boolean blocksWrites(GroupEntry group, Copy copy) {
+  /** Such a group has few copies, and suspends one whose disk is full. */
+  private boolean isShortOfSpace(GroupEntry group, Copy copy) {
     return group.shape().mastered() && absences.full().contains(copy.host());
   }
 

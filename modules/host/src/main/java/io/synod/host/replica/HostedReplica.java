@@ -372,6 +372,22 @@ public final class HostedReplica implements MessageHandler {
     }
 
     @Override
+    public boolean hasSlowDisk(NodeId member) {
+      return isAtHostWith(Condition.Extent.SLOW, member);
+    }
+
+    @Override
+    public boolean lacksSpace(NodeId member) {
+      return isAtHostWith(Condition.Extent.FULL, member);
+    }
+
+    private boolean isAtHostWith(Condition.Extent trouble, NodeId member) {
+      Liveness hosts = host.liveness();
+      return !hosts.conditions().isEmpty() && Copy.named(member)
+          .filter(copy -> hosts.conditionOf(copy.host()).extent() == trouble).isPresent();
+    }
+
+    @Override
     public boolean vouchesFor(NodeId id) {
       return peers.any(peer -> peer.id().equals(id) && peer.isVouchedFor(host.liveness()));
     }

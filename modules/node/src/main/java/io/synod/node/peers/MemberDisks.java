@@ -76,6 +76,11 @@ public final class MemberDisks {
     return id.equals(context.self()) ? state : notices.disk(id);
   }
 
+  /** Also if it has said so long ago: a replica in a host repeats no notice while it sleeps. */
+  public boolean wasLastFull(NodeId id) {
+    return id.equals(context.self()) ? isFull() : notices.wasLastFull(id);
+  }
+
   public void endOfTurn() {
     DiskState now = space.disk();
     if (state != now) {

@@ -84,6 +84,10 @@ public final class Notices {
     return report != null && isRecent(report) ? report.notice().disk() : DiskState.GOOD;
   }
 
+  boolean wasLastFull(NodeId id) {
+    return heard.containsKey(id) && heard.get(id).notice().disk() == DiskState.FULL;
+  }
+
   /** The pending changes that were requested at other nodes. */
   public List<Elsewhere> changes() {
     List<Elsewhere> all = new ArrayList<>();

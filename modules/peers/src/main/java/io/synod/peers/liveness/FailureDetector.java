@@ -31,6 +31,7 @@ import java.util.function.Function;
  *   <li>If writes wait for it, it fails as soon as it has been suspected for 100 ms and no follower
  *       hears it.
  *   <li>That shortcut applies only if it {@link #isDown} or {@link #wasSteady}.
+ *   <li>In a host, it also fails while its disk is full or slow, unless the own one is too.
  * </ol>
  */
 public final class FailureDetector {
@@ -72,7 +73,7 @@ public final class FailureDetector {
   private final Function<NodeId, OptionalLong> sinceReport;
 
   /** Why a member is to be suspended. */
-  public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE }
+  public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE, SICK }
 
   /**
    * The one detector of that node. It asks the broadcast for the age of reports, because a plugin
@@ -209,9 +210,16 @@ public final class FailureDetector {
     } else if (attendance.away().hasLasted(timeout)) {
       return Optional.of(
           reportAge(member) <= timeout ? Failure.STORE_WITHOUT_VOTE : Failure.SILENT);
+    } else if (isSicker(member)) {
+      return Optional.of(Failure.SICK);
     }
     return attendance.mute().hasLasted(MUTE_TIMEOUTS * timeout)
         ? Optional.of(Failure.DOES_NOT_VOTE) : Optional.empty();
+  }
+
+  /** If the own disk is as bad, a suspension would only cost a replica. */
+  private boolean isSicker(NodeId member) {
+    return records.hasSickDisk(member) && !records.hasSickDisk(self);
   }
 
   /** A change of members costs more than an election, so the alarm must last a moment. */
@@ -272,7 +280,7 @@ public final class FailureDetector {
   public boolean isBack(NodeId member, long timeout) {
     PeerFacts.Attendance attendance = records.about(member).attendance();
     return attendance.called().hasHappened() && isFresh(member) && !seemsFailed(member)
-        && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
+        && !isSicker(member) && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
   }
 
   /**

@@ -30,6 +30,7 @@ public final class PeerRecords {
   private final long startedAt;
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
+  private Predicate<NodeId> sickDisk = member -> false;
   private LongSupplier covered = () -> 0;
   /** The time in which this node has run, as of {@link #countedAt}. */
   private long runningNanos;
@@ -79,6 +80,15 @@ public final class PeerRecords {
 
   public boolean isVouchedFor(NodeId peer) {
     return vouched.test(peer);
+  }
+
+  /** A host also knows whose disks would hold up the writes. */
+  public void sickDisksFrom(Predicate<NodeId> host) {
+    sickDisk = host;
+  }
+
+  boolean hasSickDisk(NodeId member) {
+    return sickDisk.test(member);
   }
 
   /** Sets what says for how long something has sent heartbeats in place of this node's loop. */

@@ -3,13 +3,11 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostChange;
-import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.Outcome;
 import io.synod.host.Request;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
-import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Layout;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.VariantTraits;
@@ -78,11 +76,8 @@ record SickHost(HostWorld world) {
     world.log(() -> fact);
     sickness.strike(sick, (SETTLING_SECONDS + WATCHED_SECONDS + 2) * SECOND);
     watch(groups, sick, SETTLING_SECONDS);
-    watch(groups, sick, WATCHED_SECONDS).forEach((group, tally) -> {
-      if (isPromised(group, sick.id(), sickness)) {
-        judge(group, tally, sick.id(), fact);
-      }
-    });
+    watch(groups, sick, WATCHED_SECONDS)
+        .forEach((group, tally) -> judge(group, tally, sick.id(), fact));
     if (sickness != Sickness.BEHIND && sickness != Sickness.SLOW_DISK
         && goesOnWithout(master(), sick.id())) {
       checkPlans(sick, fact);
@@ -93,25 +88,6 @@ record SickHost(HostWorld world) {
     return VariantTraits.of(group.variant()).tolerance(group.eras().active())
         .tolerates(membersAt(group, host))
         && (group == master() || goesOnWithout(master(), host));
-  }
-
-  /** As the manual says, a full or slow member keeps its vote, and writes may wait for it. */
-  private boolean isPromised(SimulatedGroup group, NodeId host, Sickness sickness) {
-    Configuration members = group.eras().active();
-    Set<NodeId> others = new TreeSet<>(members.acceptors());
-    others.removeAll(membersAt(group, host));
-    boolean hasQuorum = group.variant().quorums(members).isWriteQuorum(others);
-    return switch (sickness) {
-      case FULL_DISK -> hasQuorum || canLeave(group);
-      case SLOW_DISK -> hasQuorum && !VariantTraits.of(group.variant()).mayHaveOneLeft();
-      default -> true;
-    };
-  }
-
-  private boolean canLeave(SimulatedGroup group) {
-    return group.entry().orElseThrow().shape().mastered() && world.master.entries().hosts().stream()
-        .anyMatch(spare -> spare.duty() == HostEntry.Duty.SERVING
-            && !layout(group).hosts().contains(spare.name()));
   }
 
   private static Set<NodeId> membersAt(SimulatedGroup group, NodeId host) {

@@ -34,10 +34,24 @@ class SickHostTest {
 
   @ParameterizedTest
   @CsvSource({"multi-paxos,FULL_DISK", "multi-paxos,FULL_HEAP", "multi-paxos,HANGING_DISK",
-      "multi-paxos,BEHIND", "vertical-paxos,FULL_DISK", "cheap-paxos,FULL_DISK"})
+      "multi-paxos,BEHIND", "vertical-paxos,FULL_DISK", "cheap-paxos,FULL_DISK",
+      "vertical-paxos,SLOW_DISK", "cheap-paxos,SLOW_DISK"})
   void clientsAndLeadersAvoidIt(String variant, Sickness sickness) {
     create(variant);
     check(oracle -> oracle.sicken(hosts.group(), sickness));
+  }
+
+  @Test
+  void aFullMemberThatEachWriteNeedsIsSuspendedUntilItHasSpace() {
+    create("vertical-paxos");
+    SimulatedHost full = hosts.host(1);
+    full.disk().main().fillToReserve();
+    hosts.clients().submitThrough(0);
+    hosts.run(5);
+    assertThat(hosts.group().eras().active().acceptors()).hasSize(1);
+    full.heal();
+    hosts.run(15);
+    assertThat(hosts.group().eras().active().acceptors()).hasSize(2);
   }
 
   @Test
