@@ -18,9 +18,9 @@ import java.util.TreeMap;
  * @param live whether it has been heard within {@code synod.host.timeout}
  * @param copies how many the master wants there, without that of the master itself
  * @param leaders for how many groups it is the preferred leader
- * @param health what its heartbeats say: why it is not ready, and whether its disk is slow. Its
- *     other warnings are only in its own {@link Overview}. It is good if the host is not
- *     {@code live}, or runs a release that does not tell it
+ * @param health what its heartbeats say: why it is not ready, and whether its disk is slow or has
+ *     lost files. Its other warnings are only in its own {@link Overview}. It is good if the host
+ *     is not {@code live}, or runs a release that does not tell it
  */
 @MayGrow
 public record HostInfo(

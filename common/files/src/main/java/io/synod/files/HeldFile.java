@@ -38,6 +38,8 @@ final class HeldFile {
   /** Null while the store does not need the file. */
   private Object key;
   private long length;
+  /** Later writes may give it its length back, but not its content. */
+  private boolean wasShortened;
 
   /** {@code held} counts the descriptors of all files. */
   HeldFile(Path path, AtomicInteger held) {
@@ -51,6 +53,7 @@ final class HeldFile {
 
   synchronized void renamed(Path to) throws IOException {
     path = to;
+    wasShortened = false; // the store renames only files that are new, or whose content is obsolete
     hold(content != null);
   }
 
@@ -97,7 +100,8 @@ final class HeldFile {
         return State.GONE;
       }
       length = Math.max(length, now.size());
-      return now.size() < length ? State.SHORTENED : State.IN_PLACE;
+      wasShortened |= now.size() < length;
+      return wasShortened ? State.SHORTENED : State.IN_PLACE;
     } catch (NoSuchFileException e) {
       return State.GONE;
     }
@@ -107,11 +111,10 @@ final class HeldFile {
   synchronized void putBack(Disk disk) throws IOException {
     if (content == null) {
       throw new IOException("ulimit -n is too low to keep all files open");
-    } else if (content.length() < length) {
+    } else if (wasShortened || content.length() < length) {
       throw new IOException("it was also shortened");
-    } else if (disk.freeSpace(path.getParent()) < content.length()) {
-      throw new IOException("the disk has no space for it");
     }
+    StoreGuard.requireSpace(disk, path.getParent(), content.length());
     Path copy = path.resolveSibling(COPY);
     List<DiskFile> toClose = new ArrayList<>();
     try {

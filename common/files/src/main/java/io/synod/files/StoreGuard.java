@@ -40,6 +40,7 @@ public final class StoreGuard implements AutoCloseable {
 
   /** It holds at most this part of the descriptors, and half as many outside the journal. */
   private static final int PART = 8;
+  private static final long MARGIN_BYTES = 256L << 20;
 
   /** What keeps other processes out of the directory. */
   public interface Claim {
@@ -134,6 +135,13 @@ public final class StoreGuard implements AutoCloseable {
       LOG.warn("the files in {} cannot be watched: {}", directory, e.toString());
     }
     return new GuardedDisk(disk, guard.get(), needed);
+  }
+
+  /** A copy must leave space for the writes that go on meanwhile. */
+  public static void requireSpace(Disk disk, Path directory, long bytes) throws IOException {
+    if (disk.freeSpace(directory) < bytes + Math.min(bytes, MARGIN_BYTES)) {
+      throw new IOException("the disk has no space for it");
+    }
   }
 
   /** Adds a check of that directory, or replaces the one before. */

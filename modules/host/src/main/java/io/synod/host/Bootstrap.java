@@ -7,6 +7,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Liveness;
+import io.synod.peers.timing.Durations;
 import io.synod.reconfig.ChangeSettings;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ final class Bootstrap {
     private final HostMessage.Heartbeat first;
     private final long since;
     private long beats;
-    private boolean meansAnother;
+    /** The address that it has stored for this name, if it tells one; "" for none. */
+    private Optional<String> stored = Optional.empty();
 
     Caller(HostMessage.Heartbeat first, long since) {
       this.first = first;
@@ -100,8 +102,7 @@ final class Bootstrap {
   void onStranger(NodeId from, Message message) {
     if (message instanceof HostMessage.Answer told && told.number() == Calls.UNASKED
         && told.status() == HostMessage.Answer.Status.REFUSED && callers.containsKey(from)) {
-      callers.get(from).meansAnother =
-          !Calls.reason(told).equals(context.profile().address().toString());
+      callers.get(from).stored = Optional.of(Calls.reason(told));
     }
   }
 
@@ -132,10 +133,14 @@ final class Bootstrap {
             + " in synod.members, and restart it");
   }
 
-  /** It has had the time to say otherwise. */
+  /** It has had the time to say otherwise. A founder on a new machine has another address. */
   private boolean meansThisHost(Caller caller) {
-    return !caller.meansAnother && caller.beats >= HostPeers.BEATS_PER_TIMEOUT
-        && context.clock().nanos() - caller.since >= context.settings().nanos(HostSettings.TIMEOUT);
+    String own = context.profile().address().toString();
+    String stored = caller.stored.orElse(own);
+    long patience =
+        stored.equals(own) ? context.settings().nanos(HostSettings.TIMEOUT) : Durations.SELDOM;
+    return !stored.isEmpty() && caller.beats >= HostPeers.BEATS_PER_TIMEOUT
+        && context.clock().nanos() - caller.since >= patience;
   }
 
   private Optional<String> asEmptiedFounder(NodeId caller) {

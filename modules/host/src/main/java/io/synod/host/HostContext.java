@@ -67,6 +67,11 @@ public record HostContext(
       return Duration.ZERO;
     }
 
+    /** For about this time, the connection of a failed machine may seem to be open. */
+    default Duration idleTimeout() {
+      return Duration.ZERO;
+    }
+
     /** Says if another program has deleted or replaced files of this host. */
     default Optional<String> lostFiles() {
       return Optional.empty();

@@ -155,7 +155,8 @@ public final class HostCore {
     Optional<String> full = shortage.or(context.environment()::shortageOfPort);
     Condition.Extent extent = full.isPresent() ? Condition.Extent.FULL
         : disk.warning().isPresent() ? Condition.Extent.SLOW : Condition.Extent.LISTED;
-    Health own = new Health(ownProblems().stream().findFirst().or(() -> full), disk.warning());
+    Health own = new Health(ownProblems().stream().findFirst().or(() -> full),
+        context.environment().lostFiles().or(disk::warning));
     peers.condition(selfCheck.condition(own, extent, peers.liveness()));
   }
 

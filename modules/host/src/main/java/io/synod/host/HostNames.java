@@ -23,6 +23,7 @@ final class HostNames {
   private final HostContext context;
   private final Entries entries;
   private final long timeout;
+  private final long patience;
   private final Map<NodeId, Holder> holders = new TreeMap<>();
   private List<String> warnings = List.of();
   private Optional<Refusal> refusal = Optional.empty();
@@ -41,6 +42,7 @@ final class HostNames {
     this.context = context;
     this.entries = entries;
     this.timeout = context.settings().nanos(HostSettings.TIMEOUT);
+    this.patience = Math.max(Durations.PATIENCE, 2 * context.environment().idleTimeout().toNanos());
   }
 
   /** A newcomer may be the first to find this host after its start. */
@@ -75,21 +77,22 @@ final class HostNames {
   }
 
   /**
-   * Called regularly. A host that had joined before anybody refused it is not the newcomer.
+   * Called regularly. A host that the master has confirmed is not the newcomer.
    *
    * @throws HostStoppedException if it is refused for longer than a dead connection lasts
    */
   void check(Liveness liveness, boolean hasJoined) {
     long now = context.clock().nanos();
     List<String> found = new ArrayList<>();
-    refusal = refusal.filter(last -> !(liveness.of(last.by()) instanceof Liveness.Up));
+    refusal =
+        refusal.filter(last -> !hasJoined && !(liveness.of(last.by()) instanceof Liveness.Up));
     for (NodeId peer : liveness.hosts().keySet()) {
       String why = context.environment().incompatibility(peer).orElse("");
       if (NameClash.PEERS_NAME.isIn(why) || hasRival(peer, now)) {
         found.add(NameClash.PEERS_NAME.text(context.self(), peer.name()));
-      } else if (NameClash.OWN_NAME.isIn(why) && (!hasJoined || refusal.isPresent())) {
+      } else if (NameClash.OWN_NAME.isIn(why) && !hasJoined) {
         refusal = Optional.of(new Refusal(peer, why, refusal.map(Refusal::since).orElse(now)));
-        if (now - refusal.get().since() >= Durations.PATIENCE) {
+        if (now - refusal.get().since() >= patience) {
           throw new HostStoppedException(why, null);
         }
       } else if (NameClash.OWN_NAME.isIn(why)) {

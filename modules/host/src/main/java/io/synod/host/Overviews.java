@@ -80,7 +80,7 @@ final class Overviews {
   private Supplier<Overview> overview(List<String> problems, List<String> clashes) {
     Health own = readiness.of(new GroupReports(entries, judge, peers.liveness(), reports));
     List<HostInfo> hosts = peers.infos();
-    List<String> warnings = Stream.of(environment.lostFiles().stream(), clashes.stream(),
+    List<String> warnings = Stream.of(clashes.stream(),
         peers.strangers().stream().filter(text -> !problems.contains(text)),
         peers.liveness().conditionOf(self).health().and(own).warning().stream())
         .flatMap(Function.identity()).toList();

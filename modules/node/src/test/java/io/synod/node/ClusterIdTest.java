@@ -163,8 +163,11 @@ class ClusterIdTest {
   }
 
   private ChangeOutcome add(Node node) {
+    return change(new Change.Add(Seat.of(node.id, new PeerAddress(node.id.name(), 1))));
+  }
+
+  private ChangeOutcome change(Change change) {
     List<ChangeOutcome> outcomes = new ArrayList<>();
-    Change change = new Change.Add(Seat.of(node.id, new PeerAddress(node.id.name(), 1)));
     node("n1").core.members().client().change(Optional.empty(), change,
         new ReconfigurationClient.Listener() {
           @Override
@@ -320,6 +323,21 @@ class ClusterIdTest {
 
     assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
     assertThat(node("n1").status().warning().orElseThrow()).contains("another cluster");
+  }
+
+  @Test
+  void aNodeThatWasLeftAloneRestartsWhileStrangersCall() {
+    foundWith(1);
+    grow("n2", "n3");
+    List<Node> callers = List.of(node("n2"), node("n3"));
+    foundWith(2);
+    change(new Change.Remove(NodeId.of("n2")));
+    callers.forEach(Node::start);
+    run(2_000);
+    node("n1").start(NO_BOOTSTRAP);
+    run(5_000);
+
+    assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
   }
 
   @ParameterizedTest

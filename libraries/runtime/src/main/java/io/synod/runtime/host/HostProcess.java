@@ -258,6 +258,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public Duration idleTimeout() {
+    return TransportNetwork.idleTimeout(config);
+  }
+
+  @Override
   public void reachesQuorum(String group, boolean reaches) {
     known.reachesQuorum(group, reaches);
   }

@@ -103,7 +103,7 @@ public final class Placer {
     replace((group, copy) -> isDrained(copy.host()));
     steady(GroupEntry::isGrowing, this::grow);
     steady(group -> !group.layout().pinned()
-        && group.layout().hosts().stream().noneMatch(absences.behind()::contains), this::improve);
+        && group.layout().hosts().stream().noneMatch(this::catchesUp), this::improve);
     if (orders.isEmpty()) {
       groups.stream().filter(group -> !group.layout().moving() && !group.isMaster())
           .takeWhile(group -> orders.size() < MAX_NEW_LEADERS).forEach(this::lead);
@@ -117,6 +117,11 @@ public final class Placer {
 
   private boolean canMove(List<Copy> copies) {
     return copies.stream().allMatch(copy -> isUp(copy) && !absences.sick().contains(copy.host()));
+  }
+
+  /** A sick host is not waited for: a new host may be what relieves it. */
+  private boolean catchesUp(NodeId host) {
+    return absences.behind().contains(host) && !absences.sick().contains(host);
   }
 
   private boolean isDrained(NodeId name) {
@@ -158,8 +163,8 @@ public final class Placer {
 
   private void steady(Predicate<GroupEntry> chosen, Consumer<GroupEntry> step) {
     groups.stream().filter(chosen).filter(this::mayMove)
-        .filter(group -> !group.layout().moving() && canMove(group.layout().copies()))
-        .forEach(step);
+        .filter(group -> !group.layout().moving())
+        .filter(group -> group.layout().copies().stream().allMatch(this::isUp)).forEach(step);
   }
 
   private boolean mayMove(GroupEntry group) {
@@ -181,7 +186,9 @@ public final class Placer {
   /** Moves a copy to an emptier zone, or to a host that has at least two copies less. */
   private void improve(GroupEntry group) {
     List<NodeId> hosts = group.layout().hosts();
+    List<NodeId> sick = hosts.stream().filter(absences.sick()::contains).toList();
     List<Integer> fullestFirst = IntStream.range(0, hosts.size()).boxed()
+        .filter(i -> sick.isEmpty() || sick.contains(hosts.get(i)))
         .sorted(Comparator.comparingInt(i -> -loads.copies(hosts.get(i)))).toList();
     for (int position : fullestFirst) {
       NodeId from = hosts.get(position);

@@ -25,7 +25,7 @@ public record Condition(Health health, Extent extent, List<Long> unfit, List<Nod
       new Condition(Health.GOOD, Extent.LISTED, List.of(), List.of());
 
   /** With these limits it fits into the smallest frame that can be configured. */
-  private static final int MAX_TEXT = 400;
+  private static final int MAX_TEXT = 500;
   private static final int MAX_UNFIT = 128;
   private static final int MAX_UNHEARD = 8;
 

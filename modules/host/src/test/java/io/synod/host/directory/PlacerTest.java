@@ -74,6 +74,16 @@ class PlacerTest {
   }
 
   @Test
+  void aNewHostRelievesASickOne() {
+    cluster.create(12, 3);
+    cluster.sick.add(host(3));
+    cluster.behind.add(host(3));
+    cluster.join(4, 4, "");
+    cluster.rest();
+    assertThat(cluster.copies()).containsExactly(12, 12, 6, 6);
+  }
+
+  @Test
   void aHostThatIsBehindGetsOnlyCopiesThatHaveNoOtherPlace() {
     cluster.create(12, 3);
     cluster.join(4, 4, "");

@@ -12,6 +12,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.plugin.PluginHost;
 import io.synod.peers.liveness.FailureDetector;
+import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
  * in its own list, and different lists cannot pass the leadership around.
  *
  * <p>Reports would keep a group of a host awake. There a {@link HostPreference} has the list and
- * knows who is fit, and the probation is the pause between two tries. Loop thread only.
+ * knows who has been fit for long enough. Loop thread only.
  */
 final class PreferredLeader {
   private static final String CHANNEL = "synod.prefer";
@@ -139,10 +140,15 @@ final class PreferredLeader {
       adopt(new LeaderPreference(order));
     }
     if (broadcast.leading()) {
-      dueSuccessor((id, nanos) -> host.isFit(id) && couldTakeOver(id)
-          && (!askedAt.containsKey(id) || context.clock().nanos() - askedAt.get(id) >= nanos))
+      dueSuccessor((id, nanos) -> host.isFit(id) && couldTakeOver(id) && mayAskAgain(id))
           .ifPresent(this::transferTo);
     }
+  }
+
+  /** No longer than the probation of a host: the group would sleep before the pause has ended. */
+  private boolean mayAskAgain(NodeId member) {
+    return !askedAt.containsKey(member)
+        || context.clock().nanos() - askedAt.get(member) >= Durations.PATIENCE;
   }
 
   private boolean couldTakeOver(NodeId member) {

@@ -110,8 +110,10 @@ public final class ConnectedPeers {
     silent.removeIf(detector::hears);
     boolean twoFounders = others.size() == 1 && configurations.active().equals(Era.ZERO);
     network.listenToAll(founding || twoFounders || silent.equals(others));
-    // Just after a start nobody is heard yet, and no log is compared.
-    if (isMember() && (broadcast.leading() || lacksLeader())) {
+    // An emptied founder serves until it is told, so this does not wait for the end of phase 1.
+    boolean isElected = election.leader().equals(Optional.of(context.self()));
+    if (isMember() && (broadcast.leading() || isElected || lacksLeader())) {
+      // Just after a start nobody is heard yet, and no log is compared.
       silent.stream().filter(detector::isSilent).forEach(eras::remind);
     }
     if (broadcast.leading() && silent.stream().anyMatch(active().acceptors()::contains)) {

@@ -25,6 +25,7 @@ final class SecondCluster {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final PeerNetwork network;
+  private boolean isFirstStart;
   private long startedAt;
   private long calledSince;
   private long calledAt;
@@ -35,7 +36,8 @@ final class SecondCluster {
     this.network = network;
   }
 
-  void start() {
+  void start(long epoch) {
+    isFirstStart = epoch == 1;
     startedAt = context.clock().nanos();
     calledSince = startedAt;
     calledAt = startedAt;
@@ -52,10 +54,12 @@ final class SecondCluster {
     return configuration.ids().equals(List.of(context.self()));
   }
 
-  /** The calls were here first, and its file has not made this cluster: it may be restored. */
+  /** The calls were here first, and its store is freshly restored, or not that of its file. */
   private boolean hasJustArrived() {
-    return context.clock().nanos() - startedAt < PAUSE_NANOS + network.timeToBeCalled().toNanos()
-        && !(configurations.active().equals(Era.ZERO) && isAloneIn(context.initialConfiguration()));
+    boolean isNewHere = configurations.active().equals(Era.ZERO)
+        ? !isAloneIn(context.initialConfiguration()) : isFirstStart;
+    return isNewHere
+        && context.clock().nanos() - startedAt < PAUSE_NANOS + network.timeToBeCalled().toNanos();
   }
 
   /** Its file may spell the address differently. Then the calls outlast any change. */

@@ -95,7 +95,7 @@ public final class StoreChecks {
 
   /** Starts the checks after all records are replayed. */
   public void start(boolean freshStore, long epoch) {
-    strangers.start();
+    strangers.start(epoch);
     if (layers.stable() && layers.durable()) {
       restart.start(freshStore, epoch);
       logs.start();

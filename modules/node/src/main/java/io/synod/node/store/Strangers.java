@@ -63,13 +63,13 @@ public final class Strangers {
     this.events = events;
   }
 
-  void start() {
-    second.start();
+  void start(long epoch) {
+    second.start(epoch);
   }
 
-  /** Whether that member runs, but takes another process for this node. */
+  /** Whether that member takes another process for this node, and no peer has accepted it. */
   boolean isRefusedBy(NodeId peer) {
-    return namesakes.refusals().containsKey(peer);
+    return !hasHeardPeer && namesakes.refusals().containsKey(peer);
   }
 
   /** A message of that node was of this cluster. */

@@ -126,6 +126,9 @@ class DeletedFilesTest {
     Files.write(new StoreFiles(store).segment(1), new byte[0]);
     guard.check();
     assertThat(guard.warning()).get().asString().contains("shorter", "take a backup");
+    Files.write(new StoreFiles(store).segment(1), new byte[1 << 20]);
+    guard.check();
+    assertThat(guard.warning()).as("with its length back").isPresent();
   }
 
   @Test

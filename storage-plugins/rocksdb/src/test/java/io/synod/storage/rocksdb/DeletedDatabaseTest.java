@@ -6,8 +6,10 @@ import io.synod.api.storage.Storage;
 import io.synod.files.OsDisk;
 import io.synod.files.StoreGuard;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,23 @@ class DeletedDatabaseTest {
         guard.check();
       }
       assertThat(guard.warning()).get().asString().contains("has written them again");
+    }
+    assertThat(RocksStores.contents(store)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void anEmptiedLogIsNoticedAlthoughWritesGoOn(@TempDir Path store) throws IOException {
+    RocksStores.create(store, "a");
+    try (Storage storage = RocksStores.open(store)) {
+      RocksStores.replay(storage.journal());
+      StoreGuard guard = StoreGuard.of(storage).orElseThrow();
+      guard.start();
+      RocksStores.append(storage.journal(), "b");
+      RocksStores.force(storage.journal());
+      guard.check();
+      Files.write(RocksStores.newest(store, "*.log"), new byte[0]);
+      RocksStores.append(storage.journal(), "c");
+      RocksStores.force(storage.journal());
     }
     assertThat(RocksStores.contents(store)).containsExactly("a", "b", "c");
   }

@@ -73,8 +73,17 @@ public final class TransportNetwork implements PeerNetwork {
 
   /** How long the transport may wait before it calls a lost peer again. */
   public static Duration longestPause(NodeConfig config) {
+    return ofTransport(config, RECONNECT_MAX);
+  }
+
+  /** After how long a silence the transport closes a connection; zero if it does not say. */
+  public static Duration idleTimeout(NodeConfig config) {
+    return ofTransport(config, "synod.transport.idle-timeout");
+  }
+
+  private static Duration ofTransport(NodeConfig config, String key) {
     return config.modules().get(Slot.TRANSPORT).settings().stream()
-        .filter(setting -> setting.key().equals(RECONNECT_MAX)).map(config::get)
+        .filter(setting -> setting.key().equals(key)).map(config::get)
         .filter(Duration.class::isInstance).map(Duration.class::cast).findFirst()
         .orElse(Duration.ZERO);
   }

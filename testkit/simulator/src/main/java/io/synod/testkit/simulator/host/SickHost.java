@@ -78,7 +78,9 @@ record SickHost(HostWorld world) {
     watch(groups, sick, SETTLING_SECONDS);
     watch(groups, sick, WATCHED_SECONDS)
         .forEach((group, tally) -> judge(group, tally, sick.id(), fact));
+    // A disk shows that it hangs only when something is written.
     if (sickness != Sickness.BEHIND && sickness != Sickness.SLOW_DISK
+        && (sickness != Sickness.HANGING_DISK || groups.contains(target))
         && goesOnWithout(master(), sick.id())) {
       checkPlans(sick, fact);
     }
