@@ -2,6 +2,7 @@ package io.synod.node.store;
 
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.message.StoreCheckMessage.LogState;
 import io.synod.api.model.ClusterId;
@@ -90,7 +91,8 @@ public final class Strangers {
     }
     boolean showsLog = message instanceof LogState state && !state.applied().equals(LogPoint.EMPTY);
     boolean shown = own.contradicts(theirs) || showsLog
-        || message instanceof StoreCheckMessage.AnnounceCluster;
+        || message instanceof StoreCheckMessage.AnnounceCluster
+        || message instanceof ReconfigMessage.ConfigurationActive && strangers.containsKey(from);
     if (!shown || strangers.size() >= MAX && !strangers.containsKey(from)) {
       return;
     }
