@@ -1,15 +1,21 @@
 package io.synod.testkit.simulator.run.operator;
 
+import io.synod.api.format.Feature;
+import io.synod.api.format.LevelSettings;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.NameClash;
+import io.synod.reconfig.ChangeSettings;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.network.Addresses;
+import io.synod.testkit.simulator.node.OtherFile;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts processes beside a cluster that serves. It must go on, and say who calls. */
 record Newcomers(Site site) {
@@ -56,6 +62,7 @@ record Newcomers(Site site) {
     OtherCluster copy = OtherCluster.ofOne(site, random, name);
     original.during(() -> copy.during(() -> {
       original.found(3);
+      forbidBootstrapWithoutId(original.node(name));
       site.time().pass(MEETING);
       copy.node(name).disk().restore(original.node(name).disk().copy());
       copy.found(1);
@@ -65,5 +72,15 @@ record Newcomers(Site site) {
       site.time().pass(MEETING);
       original.console().requireService(3, "StrangerStopsNobody", "a copy calls a single node");
     }));
+  }
+
+  /** As the manual says: without a cluster id, it would take itself for an emptied founder. */
+  private void forbidBootstrapWithoutId(SimulatedNode node) {
+    Variant variant = site.run().variant().with(ChangeSettings.BOOTSTRAP, false);
+    if (!Feature.CLUSTER_ID.isIn(variant.settings().get(LevelSettings.FIRST_LEVEL))) {
+      node.crash();
+      node.start(new OtherFile(
+          site.options().processes().apply(variant), variant.settings(), Optional.empty(), false));
+    }
   }
 }
