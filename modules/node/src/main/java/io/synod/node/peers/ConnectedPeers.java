@@ -110,9 +110,10 @@ public final class ConnectedPeers {
     silent.removeIf(detector::hears);
     boolean twoFounders = others.size() == 1 && configurations.active().equals(Era.ZERO);
     network.listenToAll(founding || twoFounders || silent.equals(others));
-    // An emptied founder serves until it is told, so this does not wait for the end of phase 1.
-    boolean isElected = election.leader().equals(Optional.of(context.self()));
-    if (isMember() && (broadcast.leading() || isElected || lacksLeader())) {
+    // An emptied founder serves until it is told. It may be the fixed leader, or hold up phase 1.
+    boolean leaderTells = !broadcast.leading() && election.leader()
+        .filter(leader -> !leader.equals(context.self()) && !silent.contains(leader)).isPresent();
+    if (isMember() && !isAuxiliary() && !leaderTells) {
       // Just after a start nobody is heard yet, and no log is compared.
       silent.stream().filter(detector::isSilent).forEach(eras::remind);
     }
