@@ -118,7 +118,9 @@ public final class HostCluster implements Subject {
     int drift = Settings.DEFAULTS.get(LeaseSettings.DRIFT);
     SeededRandom damage = world.simulator.stream("damage of hosts");
     FaultBudget budget = FaultBudget.asking(
-        world.hosts.stream().map(SimulatedHost::id).toList(), id -> world.host(id).mayLose());
+        world.hosts.stream().map(SimulatedHost::id).toList(),
+        id -> world.host(id).mayLose() && world.host(id).disk().replicas().values().stream()
+            .allMatch(stored -> stored.group().canRestartWithout(stored.id())));
     FaultScheduler all = new FaultScheduler(world.simulator, choice, new FaultTargets(
         world.hosts, i -> new HostStore(world, world.hosts.get(i), damage), world.links,
         world.disks, budget, new FaultTargets.Clocks(drift, 1, true), SPACING));

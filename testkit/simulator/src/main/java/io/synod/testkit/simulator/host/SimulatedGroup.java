@@ -275,6 +275,19 @@ final class SimulatedGroup implements ViolationReporter {
             .of(variant).tolerance(each).tolerates(failed));
   }
 
+  /** An acceptor that has not reached the witness yet would wait for that one after a restart. */
+  boolean canRestartWithout(NodeId gone) {
+    Configuration active = eras.active();
+    boolean areMarked = active.members().stream()
+        .filter(member -> member.role() == Role.ACCEPTOR && !member.id().equals(gone))
+        .allMatch(member -> active.passive().stream()
+            .allMatch(witness -> copies.isKnownTo(member.id(), witness.id())));
+    if (!areMarked) {
+      exempted(Exemption.WITNESS_WITHOUT_MARK);
+    }
+    return areMarked;
+  }
+
   private boolean votesAgain(NodeId id) {
     return eras.without(Set.of()).stream().allMatch(era -> era.member(id)
         .filter(member -> member.incarnation().equals(renewed.get(id))).isPresent());
