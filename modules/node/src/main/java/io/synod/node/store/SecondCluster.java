@@ -36,8 +36,8 @@ final class SecondCluster {
     this.network = network;
   }
 
-  void start(long epoch) {
-    isFirstStart = epoch == 1;
+  void start(boolean first) {
+    isFirstStart = first;
     startedAt = context.clock().nanos();
     calledSince = startedAt;
     calledAt = startedAt;

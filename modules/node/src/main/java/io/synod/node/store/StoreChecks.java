@@ -42,6 +42,7 @@ public final class StoreChecks {
   private final NewStoreCheck newStore;
   private final InitialSettingsCheck first;
   private final PeerStores stores;
+  private final StartHistory starts;
   private final Landmarks landmarks;
   private final LogComparison logs;
   private final ForeignEras eras;
@@ -67,7 +68,7 @@ public final class StoreChecks {
         layers.stable() && layers.durable(), layers.configurations()::activeConfiguration,
         layers.acceptor()::isVoter, network, results);
     this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
-    StartHistory starts = new StartHistory(context.settings());
+    this.starts = new StartHistory(context.settings());
     this.stores = new PeerStores(context.effects());
     ConfigurationSource configurations = layers.configurations();
     StoreContents contents = new StoreContents(
@@ -95,7 +96,7 @@ public final class StoreChecks {
 
   /** Starts the checks after all records are replayed. */
   public void start(boolean freshStore, long epoch) {
-    strangers.start(epoch);
+    strangers.start(starts.isEmpty());
     if (layers.stable() && layers.durable()) {
       restart.start(freshStore, epoch);
       logs.start();

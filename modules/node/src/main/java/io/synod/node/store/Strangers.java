@@ -64,8 +64,8 @@ public final class Strangers {
     this.events = events;
   }
 
-  void start(long epoch) {
-    second.start(epoch);
+  void start(boolean first) {
+    second.start(first);
   }
 
   /** Whether that member takes another process for this node, and no peer has accepted it. */
