@@ -32,7 +32,7 @@ public final class DirectoryStorage implements Storage {
      * Opens the journal of the store in that directory, which is already locked and checked; takes
      * over {@code end}. A new store has no journal yet.
      */
-    Journal open(Disk disk, Path directory, StoreIdentity identity, DurableEndFile end)
+    Journal open(Path directory, StoreIdentity identity, DurableEndFile end)
         throws StorageException;
   }
 
@@ -104,7 +104,7 @@ public final class DirectoryStorage implements Storage {
       throws StorageException {
     DurableEndFile end = DurableEndFile.open(disk, files, identity);
     try {
-      return kind.open(disk, files.directory(), identity, end);
+      return kind.open(files.directory(), identity, end);
     } catch (StorageException | RuntimeException | Error e) {
       try {
         end.close();

@@ -35,8 +35,9 @@ public final class FileStorage {
       }
 
       @Override
-      public Journal open(Disk guarded, Path real, StoreIdentity identity, DurableEndFile end) {
-        return new FileJournal(guarded, new StoreFiles(real), identity, end,
+      public Journal open(Path real, StoreIdentity identity, DurableEndFile end) {
+        StoreFiles files = new StoreFiles(real);
+        return new FileJournal(files.journalGuardedOn(disk), files, identity, end,
             growth(real), settings.get(FileStoragePlugin.BUFFER));
       }
     });

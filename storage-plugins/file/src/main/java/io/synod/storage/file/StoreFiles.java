@@ -83,7 +83,13 @@ record StoreFiles(Path directory) {
 
   /** See {@link StoreGuard#over}. To open and close the file of the lock would release it. */
   Disk guardedOn(Disk disk) {
-    return StoreGuard.over(disk, directory, name -> isOwn(name) && !lock().endsWith(name));
+    return StoreGuard.over(disk, directory,
+        name -> isOwn(name) && !lock().endsWith(name) && !name.startsWith("journal-"));
+  }
+
+  /** Only for the journal of this storage: that of a plugin deletes its files without the guard. */
+  Disk journalGuardedOn(Disk disk) {
+    return StoreGuard.over(disk, directory, name -> isOwn(name) && name.startsWith("journal-"));
   }
 
   /** Removes files that the last process had not completed. */

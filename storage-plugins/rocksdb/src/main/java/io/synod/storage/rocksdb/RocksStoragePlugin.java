@@ -10,7 +10,6 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
-import io.synod.files.Disk;
 import io.synod.files.OsDisk;
 import io.synod.files.StoreGuard;
 import io.synod.storage.file.DirectoryStorage;
@@ -101,7 +100,7 @@ public final class RocksStoragePlugin
       }
 
       @Override
-      public Journal open(Disk disk, Path real, StoreIdentity identity, DurableEndFile end)
+      public Journal open(Path real, StoreIdentity identity, DurableEndFile end)
           throws StorageException {
         Database database = Database.open(
             real.resolve(DATABASE), identity, end.durable(), growth(real));
