@@ -328,7 +328,7 @@ public final class HostCore {
   /** Asks all live hosts. */
   public void overview(Consumer<Overview> then) {
     if (!peers.liveness().conditionOf(context.self()).unfit().isEmpty()) {
-      selfCheck.forget(); // whoever sees that this host is ready expects that the others know it
+      selfCheck.forget(); // the other hosts must know that it is ready before an operator does
       announceCondition();
     }
     new Overviews(context, records.entries(), judge, readiness, peers, calls)

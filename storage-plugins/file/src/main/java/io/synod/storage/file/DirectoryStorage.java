@@ -136,7 +136,7 @@ public final class DirectoryStorage implements Storage {
     if (!Files.exists(files.identity()) && !files.unused()) {
       throw new StorageException("directory " + files.directory() + " is not empty and holds no"
           + " store (there is no file 'identity'): correct synod.data, or restore the store's"
-          + " files. Keep what is there, and see 'Damaged files' in docs/repair.md");
+          + " files. Do not delete anything, and see 'Damaged files' in docs/repair.md");
     }
   }
 

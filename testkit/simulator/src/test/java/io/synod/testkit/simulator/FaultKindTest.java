@@ -39,7 +39,8 @@ class FaultKindTest {
   void eachFaultHappensWithoutAViolation(FaultKind kind) {
     long happened = 0;
     for (long seed = 1; seed <= SEEDS && happened == 0; seed++) {
-      SimulationReport report = Simulation.of(variant(kind))
+      Simulation subject = kind == FaultKind.SICK_HOST ? hosts() : Simulation.of(variant(kind));
+      SimulationReport report = subject
           .seed(seed).seconds(4).load(2, 60).faults(Set.of(kind)).run();
       assertThat(report.violations()).as("%s", report).isEmpty();
       assertThat(Set.of(kind)).containsAll(report.counts().keySet());

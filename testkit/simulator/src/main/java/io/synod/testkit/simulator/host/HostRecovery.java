@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.host.HostChange;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
@@ -42,7 +43,7 @@ final class HostRecovery {
     this.world = world;
     this.operator = operator;
     world.tap((from, to, message) -> {
-      if (!(message instanceof HostMessage.Heartbeat) && !keepsLease(message)) {
+      if (!isHeartbeat(message) && !keepsLease(message)) {
         lastBusy = world.simulator.now();
         last = message;
       }
@@ -159,5 +160,11 @@ final class HostRecovery {
   List<RunningReplica> learners(SimulatedGroup group) {
     return replicas(group).stream()
         .filter(replica -> !group.eras().active().isAuxiliary(replica.run().node())).toList();
+  }
+
+  /** The heartbeat for a host that only the file names has a second part, which says so. */
+  private static boolean isHeartbeat(Message message) {
+    return message instanceof HostMessage.Heartbeat || message instanceof HostMessage.Answer part
+        && part.number() == 0 && part.status() == HostMessage.Answer.Status.REFUSED;
   }
 }
