@@ -20,8 +20,8 @@ final class SimulatedAbdNode implements NodeProcess {
   private final KnownConfigurations eras;
 
   private SimulatedAbdNode(AlteredParts parts) {
-    this.registers = new AbdReplica(
-        parts.context(), parts.variant().quorums(parts.context().initialConfiguration()));
+    this.registers = new AbdReplica(CompletedEffects.in(parts.context()),
+        parts.variant().quorums(parts.context().initialConfiguration()));
     this.eras = KnownConfigurations.initial(parts.context().initialConfiguration());
   }
 

@@ -100,9 +100,9 @@ public final class SimulatedReplica implements NodeProcess {
     Capacity capacity =
         new Capacity(self, disk, now -> process.space().fullHeap().isPresent(), QueueSpace.ALL,
             parts.context().clock()::nanos);
-    return new SimulatedReplica(
-        new NodeCore(layers, around.with(new ProcessSpace(capacity, () -> false))), layers,
-        capacity);
+    NodeCore core = new NodeCore(
+        CompletedEffects.in(layers), around.with(new ProcessSpace(capacity, () -> false)));
+    return new SimulatedReplica(core, layers, capacity);
   }
 
   /** A replica within the wrappers of its alteration. */
