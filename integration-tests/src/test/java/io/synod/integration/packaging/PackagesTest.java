@@ -50,16 +50,12 @@ class PackagesTest {
   }
 
   @Test
-  void theArchiveStartsAServerWhoseSecondStartUsesTheStoredClasses() throws Exception {
+  void theArchiveRestartsAServerAndWritesNoCacheOfClasses() throws Exception {
     Path home = unpack("classes");
     List<Integer> ports = FreePorts.find(3);
     setAndStop(home, ports, "first", Map.of());
-    Path loaded = directory.resolve("loaded");
-    setAndStop(home, ports, "second", Map.of("SYNOD_JAVA_OPTS", "-Xlog:class+load:file=" + loaded));
-    List<String> ours = Files.readAllLines(loaded).stream()
-        .filter(line -> line.contains(" io.synod.") && !line.contains("$$Lambda")).toList();
-    assertThat(ours.stream().filter(line -> line.contains("shared objects file")).count())
-        .isGreaterThan(ours.size() * 9L / 10);
+    setAndStop(home, ports, "second", Map.of("SYNOD_CACHE", home.toString()));
+    assertThat(run("find classes -name '*.jsa*'")).isEmpty();
   }
 
   @Test
