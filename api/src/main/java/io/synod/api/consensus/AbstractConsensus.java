@@ -172,7 +172,8 @@ public abstract class AbstractConsensus implements RoundBasedConsensus {
 
   @Override
   public long inFlightBytes() {
-    return Stream.concat(written.stream(), waiting.stream()).mapToLong(Value::size).sum();
+    return inFlight() == 0 ? 0 // as before most proposals
+        : Stream.concat(written.stream(), waiting.stream()).mapToLong(Value::size).sum();
   }
 
   @Override
@@ -486,8 +487,8 @@ public abstract class AbstractConsensus implements RoundBasedConsensus {
   /** One of the values may decide the next era: {@link #resume} continues when that is known. */
   private void onChosen(Ballot which, InstanceId upTo) {
     if (which.equals(ballot) || which.equals(closed)) {
-      List<Value> decided = new ArrayList<>();
-      while (!upTo.before(undecided.plus(decided.size())) && !written.isEmpty()) {
+      List<Value> decided = new ArrayList<>(1);
+      while (upTo.minus(undecided) >= decided.size() && !written.isEmpty()) {
         decided.add(written.poll());
       }
       if (decided.isEmpty()) {

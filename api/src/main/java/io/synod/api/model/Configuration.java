@@ -110,9 +110,9 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
 
   /** The member with that id, if there is one. */
   public Optional<Member> member(NodeId id) {
-    for (Member m : members) {
-      if (m.id().equals(id)) {
-        return Optional.of(m);
+    for (int i = 0; i < members.size(); i++) {
+      if (members.get(i).id().equals(id)) {
+        return Optional.of(members.get(i));
       }
     }
     return Optional.empty();
@@ -173,8 +173,13 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
    * @param firstStore whether the store is known to be the first under its id
    */
   public boolean votes(NodeId id, Incarnation incarnation, boolean firstStore) {
-    return member(id)
-        .filter(m -> m.role().votes() && m.isStore(incarnation, firstStore)).isPresent();
+    for (int i = 0; i < members.size(); i++) { // without objects, because each vote asks
+      Member member = members.get(i);
+      if (member.id().equals(id)) {
+        return member.role().votes() && member.isStore(incarnation, firstStore);
+      }
+    }
+    return false;
   }
 
   /**

@@ -30,7 +30,7 @@ public record InstanceId(long number) implements Comparable<InstanceId> {
 
   /** The instance {@code count} after this one; {@code count} may be negative. */
   public InstanceId plus(long count) {
-    return new InstanceId(number + count);
+    return count == 0 ? this : new InstanceId(number + count);
   }
 
   /** How many instances this one lies after {@code other}. */

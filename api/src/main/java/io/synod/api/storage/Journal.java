@@ -92,8 +92,8 @@ public interface Journal extends AutoCloseable {
   /** The bytes of a record that consists of these parts. */
   static int length(List<ByteBuffer> parts) {
     int length = 0;
-    for (ByteBuffer part : parts) {
-      length = Math.addExact(length, part.remaining());
+    for (int i = 0; i < parts.size(); i++) {
+      length = Math.addExact(length, parts.get(i).remaining());
     }
     return length;
   }

@@ -39,14 +39,22 @@ final class WireOutput extends Output {
   private static final int PART = 4 * 1024;
 
   private ByteBuffer view;
-  /** The finished parts; null if everything is written into the buffer. */
-  private List<ByteBuffer> parts;
+  /** The finished parts. */
+  private final List<ByteBuffer> parts = new ArrayList<>();
+  /** Most messages are one part, and need no new object. */
+  private List<ByteBuffer> onlyView;
+  private boolean inParts;
   /** Where the unfinished part begins in the buffer. */
   private int partStart;
 
   WireOutput() {
     super(INITIAL, -1);
+    viewBuffer();
+  }
+
+  private void viewBuffer() {
     view = ByteBuffer.wrap(getBuffer());
+    onlyView = List.of(view);
   }
 
   /** Starts again at the beginning of the buffer. */
@@ -55,21 +63,26 @@ final class WireOutput extends Output {
       setBuffer(new byte[INITIAL], -1);
     }
     setPosition(0);
-    parts = null;
+    parts.clear();
+    inParts = false;
   }
 
   /** As {@link #begin}, but large arrays are not copied: see {@link #writtenParts}. */
   void beginParts() {
     begin();
-    parts = new ArrayList<>(2);
+    inParts = true;
     partStart = 0;
   }
 
   /** Everything written since {@link #beginParts}: pieces of the buffer, and the large arrays. */
   List<ByteBuffer> writtenParts() {
+    if (parts.isEmpty()) {
+      written();
+      return onlyView;
+    }
     finishPart();
-    List<ByteBuffer> all = parts;
-    parts = null;
+    List<ByteBuffer> all = List.copyOf(parts);
+    parts.clear();
     return all;
   }
 
@@ -83,7 +96,7 @@ final class WireOutput extends Output {
   /** Everything written since {@link #begin}; not a copy. */
   ByteBuffer written() {
     if (view.array() != getBuffer()) {
-      view = ByteBuffer.wrap(getBuffer());
+      viewBuffer();
     }
     view.limit(position()).position(0);
     return view;
@@ -111,7 +124,7 @@ final class WireOutput extends Output {
 
   void bytes(byte[] value) {
     writeVarInt(value.length, true);
-    if (parts != null && value.length >= PART) {
+    if (inParts && value.length >= PART) {
       finishPart();
       parts.add(ByteBuffer.wrap(value));
     } else {

@@ -28,7 +28,7 @@ final class DecidedLog {
   /** The newest values, as they arrived, until they are taken for delivery. */
   private final ArrayDeque<Value> undelivered = new ArrayDeque<>();
   private long first = 1;
-  private long last;
+  private InstanceId decided = InstanceId.NONE;
   private long snapshot;
   private BooleanSupplier kept = () -> false;
 
@@ -41,25 +41,29 @@ final class DecidedLog {
   }
 
   InstanceId decided() {
-    return InstanceId.of(last);
+    return decided;
+  }
+
+  private long last() {
+    return decided.number();
   }
 
   void append(InstanceId instance, Value value) {
     Invariant.check(
         instance.minus(decided()) == 1, "decision of %s after %s", instance, decided());
-    if (last - first + 1 == ends.length) {
+    if (last() - first + 1 == ends.length) {
       resize(2 * ends.length);
     }
     bytes.append(value.bytes());
-    last++;
-    ends[(int) last & ends.length - 1] = bytes.end();
+    decided = instance;
+    ends[(int) last() & ends.length - 1] = bytes.end();
     undelivered.add(value);
     trim();
   }
 
   private void resize(int length) {
     long[] other = new long[length];
-    for (long i = first; i <= last; i++) {
+    for (long i = first; i <= last(); i++) {
       other[(int) i & length - 1] = end(i);
     }
     ends = other;
@@ -82,7 +86,7 @@ final class DecidedLog {
     List<Value> found = new ArrayList<>();
     long start = from.number() == first ? bytes.start() : end(from.number() - 1);
     ByteQueue.Reader reader = bytes.read(start);
-    for (long i = from.number(); i <= last; i++) {
+    for (long i = from.number(); i <= last(); i++) {
       if (end(i) - start > maxBytes && !found.isEmpty()) {
         break;
       }
@@ -113,7 +117,7 @@ final class DecidedLog {
       bytes.removeBefore(bytes.end());
       undelivered.clear();
       first = upTo.number() + 1;
-      last = upTo.number();
+      decided = upTo;
     }
   }
 
@@ -133,20 +137,20 @@ final class DecidedLog {
    * unless it is large and a snapshot contains it.
    */
   void shrinkTo(long maxBytes) {
-    while (size() > maxBytes && first < last && (first <= snapshot || !kept.getAsBoolean())) {
+    while (size() > maxBytes && first < last() && (first <= snapshot || !kept.getAsBoolean())) {
       removeFirst();
     }
-    if (size() > Math.max(maxBytes, ByteQueue.CHUNK) && last <= snapshot) {
+    if (size() > Math.max(maxBytes, ByteQueue.CHUNK) && last() <= snapshot) {
       removeFirst();
     }
     bytes.shrinkTo(maxBytes);
-    while (ends.length > FEWEST && last - first < ends.length / 4) {
+    while (ends.length > FEWEST && last() - first < ends.length / 4) {
       resize(ends.length / 2);
     }
   }
 
   private void trim() {
-    while (first <= snapshot && size() > retainBytes && first <= last) {
+    while (first <= snapshot && size() > retainBytes && first <= last()) {
       removeFirst();
     }
   }

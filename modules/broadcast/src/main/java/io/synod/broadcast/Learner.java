@@ -155,12 +155,13 @@ final class Learner {
    * so knows the values.
    */
   void learnVotes(Ballot ballot, InstanceId upTo) {
-    InstanceId next = decided().next();
-    Value value = acceptor.voteIn(ballot, next);
-    while (value != null && !upTo.before(next)) {
+    while (decided().before(upTo)) {
+      InstanceId next = decided().next();
+      Value value = acceptor.voteIn(ballot, next);
+      if (value == null) {
+        break;
+      }
       append(next, value);
-      next = next.next();
-      value = acceptor.voteIn(ballot, next);
     }
     acceptor.discardVotesUpTo(decided());
   }

@@ -226,21 +226,28 @@ public final class DurabilityRule implements Effects {
 
   /** Where only messages to others wait, they need no turn of the event loop to leave. */
   private Optional<Runnable> prepareWaiting() {
-    List<NodeId> to = new ArrayList<>();
-    List<Message> what = new ArrayList<>();
+    if (waiting.isEmpty() || !isForPeer(waiting.peek())) {
+      return Optional.empty();
+    }
+    List<NodeId> to = new ArrayList<>(waiting.size());
+    List<Message> what = new ArrayList<>(waiting.size());
     for (Waiting next : waiting) {
-      if (next.to == null || next.to.equals(self)) {
+      if (!isForPeer(next)) {
         return Optional.empty();
       }
       to.add(next.to);
       what.add((Message) next.what);
     }
-    Optional<Runnable> prepared = to.isEmpty() ? Optional.empty() : output.prepare(to, what);
-    if (prepared.isPresent()) {
-      waiting.forEach(next -> links.sent(next.to, (Message) next.what));
-      waiting.clear();
+    Optional<Runnable> prepared = output.prepare(to, what);
+    while (prepared.isPresent() && !waiting.isEmpty()) {
+      Waiting next = waiting.remove();
+      links.sent(next.to, (Message) next.what);
     }
     return prepared;
+  }
+
+  private boolean isForPeer(Waiting next) {
+    return next.to != null && !next.to.equals(self);
   }
 
   private void release(long upTo) {

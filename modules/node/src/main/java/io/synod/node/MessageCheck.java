@@ -86,7 +86,9 @@ final class MessageCheck {
   /** Whether to handle the message; if not, this has been logged. */
   boolean accepts(NodeId from, Message message) {
     Optional<String> error = validationError(message);
-    error.ifPresent(what -> reject(from, message, what));
+    if (error.isPresent()) {
+      reject(from, message, error.get());
+    }
     return error.isEmpty();
   }
 
@@ -190,7 +192,8 @@ final class MessageCheck {
    * accepted, and has no effect when it is applied.
    */
   private static boolean areWellFormed(List<Value> values) {
-    for (Value value : values) {
+    for (int i = 0; i < values.size(); i++) {
+      Value value = values.get(i);
       if (value.kind() == Value.Kind.BATCH && !Batch.isWellFormed(value)) {
         return false;
       }
@@ -200,7 +203,8 @@ final class MessageCheck {
 
   /** Checks changes of members: this node must be able to use the new quorums. */
   private Optional<String> changes(List<Value> values) {
-    for (Value value : values) {
+    for (int i = 0; i < values.size(); i++) {
+      Value value = values.get(i);
       if (value.kind() == Value.Kind.RECONFIGURE) {
         Configuration next = Reconfigure.decode(value).configuration();
         Optional<String> error = next.validationError().isPresent() ? Optional.empty()

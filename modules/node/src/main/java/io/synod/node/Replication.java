@@ -93,7 +93,7 @@ public final class Replication {
 
   void deliver(InstanceId instance, Value value) {
     digests.add(instance, value);
-    applied.delivered(digests.last());
+    applied.delivered(digests.at(instance));
     replica.deliver(instance, value);
   }
 

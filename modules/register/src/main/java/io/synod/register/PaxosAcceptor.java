@@ -68,7 +68,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   // The state that survives a restart. The replay changes it with the same methods as the running
   // acceptor: promise, store and castVotes.
   private Ballot promised = Ballot.BOTTOM;
-  private final TreeMap<Long, Vote> votes = new TreeMap<>();
+  private final TreeMap<InstanceId, Vote> votes = new TreeMap<>();
   /** The total size of the values in {@link #votes}. */
   private long voteBytes;
   /** The last stored 1c, without its safe values. */
@@ -257,7 +257,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   private void forgetIfAuxiliary(Phase1c phase1c) {
     if (phase1c.configuration().isAuxiliary(context.self())
         && adopted.compareTo(configurations.active()) < 0) {
-      remove(votes.headMap(phase1c.firstUndecided().number(), false));
+      removeBefore(phase1c.firstUndecided());
     }
   }
 
@@ -412,13 +412,13 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   @Override
   public Value voteIn(Ballot ballot, InstanceId instance) {
-    Vote vote = votes.get(instance.number());
+    Vote vote = votes.get(instance);
     return vote != null && vote.ballot().equals(ballot) ? vote.value() : null;
   }
 
   @Override
   public Value vote(InstanceId instance) {
-    Vote vote = votes.get(instance.number());
+    Vote vote = votes.get(instance);
     return vote == null ? null : vote.value();
   }
 
@@ -434,8 +434,8 @@ public final class PaxosAcceptor implements LocalAcceptor {
     }
     InstanceId contiguousBefore = contiguous;
     InstanceId firstVoteBefore = firstVote;
-    remove(votes.headMap(upTo.number(), true));
     firstVote = upTo.next();
+    removeBefore(firstVote);
     decidedBelow = InstanceId.max(decidedBelow, firstVote);
     if (last1c.isPresent() && contiguous.before(upTo)) {
       contiguous = upTo;
@@ -476,11 +476,11 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   @Override
   public boolean forgetVotesUpTo(InstanceId upTo) {
-    if (votes.isEmpty() || upTo.number() < votes.firstKey()) {
+    if (votes.isEmpty() || upTo.before(votes.firstKey())) {
       return false;
     }
-    remove(votes.headMap(upTo.number(), true));
     firstVote = upTo.next();
+    removeBefore(firstVote);
     decidedBelow = InstanceId.max(decidedBelow, firstVote);
     marked = InstanceId.max(marked, upTo); // a replay must not take the deleted votes as decided
     last1c = last1c.map(stored -> withoutValues(stored, firstVote));
@@ -502,7 +502,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   }
 
   private List<Vote> votesFrom(InstanceId from) {
-    return new ArrayList<>(votes.tailMap(from.number(), true).values());
+    return new ArrayList<>(votes.tailMap(from, true).values());
   }
 
   private void promise(Ballot ballot) {
@@ -534,9 +534,10 @@ public final class PaxosAcceptor implements LocalAcceptor {
   /** Promises the ballot, and votes in it for these values, starting with that instance. */
   private void castVotes(Ballot ballot, InstanceId first, List<Value> values) {
     promise(ballot);
-    InstanceId instance = first;
-    for (Value value : values) {
-      Vote before = votes.put(instance.number(), new Vote(instance, ballot, value));
+    for (int i = 0; i < values.size(); i++) {
+      InstanceId instance = first.plus(i);
+      Value value = values.get(i);
+      Vote before = votes.put(instance, new Vote(instance, ballot, value));
       voteBytes += value.size();
       if (before != null) {
         voteBytes -= before.value().size();
@@ -546,14 +547,14 @@ public final class PaxosAcceptor implements LocalAcceptor {
             !before.ballot().equals(ballot) || before.value().equals(value),
             "second value %s in the ballot of %s", value, before);
       }
-      instance = instance.next();
     }
     extendContiguous();
   }
 
-  private void remove(Map<Long, Vote> some) {
-    some.values().forEach(vote -> voteBytes -= vote.value().size());
-    some.clear();
+  private void removeBefore(InstanceId kept) {
+    while (!votes.isEmpty() && votes.firstKey().before(kept)) {
+      voteBytes -= votes.remove(votes.firstKey()).value().size();
+    }
   }
 
   private void extendContiguous() {
@@ -561,10 +562,10 @@ public final class PaxosAcceptor implements LocalAcceptor {
       return;
     }
     Ballot ballot = last1c.get().ballot();
-    Vote next = votes.get(contiguous.number() + 1);
-    while (next != null && next.ballot().equals(ballot)) {
-      contiguous = contiguous.next();
-      next = votes.get(contiguous.number() + 1);
+    InstanceId next = votes.higherKey(contiguous);
+    while (next != null && next.minus(contiguous) == 1 && voteIn(ballot, next) != null) {
+      contiguous = next;
+      next = votes.higherKey(contiguous);
     }
   }
 
@@ -576,7 +577,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     adopted = c.adopted();
     marked = InstanceId.max(c.decided(), firstVote.plus(-1));
     votes.clear();
-    c.votes().forEach(v -> votes.put(v.instance().number(), v));
+    c.votes().forEach(v -> votes.put(v.instance(), v));
     voteBytes = c.votes().stream().mapToLong(v -> v.value().size()).sum();
     contiguous = last1c.map(x -> InstanceId.max(x.firstUndecided(), firstVote).plus(-1))
         .orElse(InstanceId.NONE);

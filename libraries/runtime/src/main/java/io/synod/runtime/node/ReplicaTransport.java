@@ -42,7 +42,7 @@ final class ReplicaTransport implements Transport {
     if (!queued.isEmpty()) {
       List<HostLink.Outgoing> ofTurn = queued;
       outlet.execute(() -> host.send(ofTurn));
-      queued = new ArrayList<>();
+      queued = new ArrayList<>(ofTurn.size());
     }
   }
 

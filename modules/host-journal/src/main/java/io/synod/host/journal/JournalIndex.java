@@ -5,6 +5,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
@@ -17,6 +18,9 @@ final class JournalIndex {
   /** Of the main journal, oldest first. */
   final Deque<Span> spans = new ArrayDeque<>();
   private final long spanBytes;
+  /** These two serve all records, because a journal copies what it is given. */
+  private final ByteBuffer header = ByteBuffer.allocate(SharedRecord.HEADER);
+  private final List<ByteBuffer> parts = new ArrayList<>();
   private long mainBytes;
 
   JournalIndex(Journal main, long spanBytes) {
@@ -42,9 +46,17 @@ final class JournalIndex {
     if (spans.isEmpty() || spans.getLast().bytes + size > spanBytes) {
       appended(main.appendCheckpoint(SharedRecord.header(Kind.START, 0)), Kind.START, Span.size(0));
     }
-    long position = main.appendParts(SharedRecord.encode(kind, number, body));
-    appended(position, kind, size);
-    return position;
+    parts.add(SharedRecord.header(kind, number, header));
+    for (int i = 0; i < body.size(); i++) {
+      parts.add(body.get(i));
+    }
+    try {
+      long position = main.appendParts(parts);
+      appended(position, kind, size);
+      return position;
+    } finally {
+      parts.clear();
+    }
   }
 
   /** The main journal has this record as its last one. */

@@ -3,7 +3,6 @@ package io.synod.host.journal;
 import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -90,15 +89,11 @@ public record SharedRecord(Kind kind, long number, ByteBuffer body) {
   }
 
   static ByteBuffer header(Kind kind, long number) {
-    return ByteBuffer.allocate(HEADER).put(VERSION).put((byte) kind.ordinal()).putLong(number)
-        .flip();
+    return header(kind, number, ByteBuffer.allocate(HEADER));
   }
 
-  static List<ByteBuffer> encode(Kind kind, long number, List<ByteBuffer> body) {
-    List<ByteBuffer> parts = new ArrayList<>(body.size() + 1);
-    parts.add(header(kind, number));
-    parts.addAll(body);
-    return parts;
+  static ByteBuffer header(Kind kind, long number, ByteBuffer into) {
+    return into.clear().put(VERSION).put((byte) kind.ordinal()).putLong(number).flip();
   }
 
   static List<ByteBuffer> bodyOf(long position) {

@@ -179,7 +179,10 @@ final class PacedTimers {
 
     @Override
     public void cancel() {
-      pending.remove(this);
+      int at = pending.lastIndexOf(this); // usually one of the newest
+      if (at >= 0) {
+        pending.remove(at);
+      }
     }
   }
 }

@@ -111,6 +111,9 @@ public final class Diagnosis {
    * reject further commands at once: the caller knows that they do not take effect.
    */
   public Optional<String> outage() {
+    if (lastOutage.isEmpty()) { // each command asks
+      return Optional.empty();
+    }
     return lastOutage.filter(problem -> context.clock().nanos() - workedAt >= Math.max(
             context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT), problem.graceNanos()))
         .map(Finding::text);

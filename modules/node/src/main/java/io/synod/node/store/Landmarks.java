@@ -10,8 +10,8 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.replication.log.LogDigests;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +27,7 @@ final class Landmarks {
 
   private static final int MAX = 512;
   /** The first ones may still be of the leader before, above all at a node that catches up. */
-  private static final List<Long> MARKED_BATCHES = List.of(1L, 4L, 32L, 256L);
+  private static final long[] MARKED_BATCHES = {1, 4, 32, 256};
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
@@ -59,7 +59,7 @@ final class Landmarks {
       leader = latest;
       batches = 0;
     }
-    if (value.kind() == Value.Kind.BATCH && MARKED_BATCHES.contains(++batches)
+    if (value.kind() == Value.Kind.BATCH && Arrays.binarySearch(MARKED_BATCHES, ++batches) >= 0
         || instance.number() % (log.kept() / 2) == 0) {
       add(log.last());
     }

@@ -19,6 +19,7 @@ public final class Retransmission {
   private final long firstNanos;
   private final long maxNanos;
   private final Runnable resend;
+  private final Runnable onTimer = this::due;
   private Timers.Timer timer;
   private long delayNanos;
   private long heardNanos;
@@ -57,7 +58,7 @@ public final class Retransmission {
       delayNanos = firstNanos;
       heardNanos = clock.nanos();
       sentNanos = heardNanos;
-      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, onTimer);
     }
   }
 
@@ -91,12 +92,12 @@ public final class Retransmission {
   private void due() {
     long silent = clock.nanos() - heardNanos;
     if (silent < delayNanos) {
-      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos - silent, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos - silent, onTimer);
     } else if (isUnderWay.test(sentNanos)) {
-      timer = TimerKind.POLL.after(timers, Durations.POLL, this::due);
+      timer = TimerKind.POLL.after(timers, Durations.POLL, onTimer);
     } else {
       delayNanos = Math.min(delayNanos * 2, maxNanos);
-      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, onTimer);
       sentNanos = clock.nanos();
       resend.run();
     }

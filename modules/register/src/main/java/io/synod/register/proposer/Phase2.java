@@ -67,6 +67,8 @@ final class Phase2 {
   private final Map<NodeId, AcceptorProgress> acceptors = new LinkedHashMap<>();
   /** In the order of the quorum system; null for acceptors in reserve. */
   private final AcceptorProgress[] byIndex;
+  /** The same without the reserve. */
+  private final AcceptorProgress[] streams;
   private final long[] acked;
   private final Chain chain;
   /** The values that may have to be sent (again). Those before index {@code head} are removed. */
@@ -74,6 +76,8 @@ final class Phase2 {
   private int head;
   /** The instance of the value at index {@code head}. */
   private long firstInstance;
+  /** The instance behind the last value. */
+  private InstanceId next;
   private long valueBytes;
   private final boolean hasReserve;
   /** They would drop a large 1c, and then fetch its values. So they get it only if needed. */
@@ -127,8 +131,9 @@ final class Phase2 {
     this.firstInstance = phase1c.firstUndecided().number();
     this.decided = phase1c.firstUndecided().plus(-1);
     this.chosenUpTo = decided;
-    phase1c.safeValues().forEach(value -> write(next(), value));
-    this.flushed = next();
+    this.next = phase1c.firstUndecided();
+    phase1c.safeValues().forEach(value -> write(next, value));
+    this.flushed = next;
     byIndex = new AcceptorProgress[quorums.acceptors().size()];
     for (int i = 0; i < byIndex.length; i++) {
       NodeId id = quorums.acceptors().get(i);
@@ -145,6 +150,7 @@ final class Phase2 {
     if (ballotStart.startBallot().payloadBytes() >= LinkWatch.LARGE_BYTES) {
       spared.addAll(ballotStart.withoutVote());
     }
+    streams = acceptors.values().toArray(AcceptorProgress[]::new);
     acked = new long[byIndex.length];
     hasReserve = !ballotStart.reserve().isEmpty();
     hasAuxiliaryProcess = phase1c.configuration().members().stream()
@@ -272,29 +278,26 @@ final class Phase2 {
 
   /** The last instance written in this ballot. */
   InstanceId last() {
-    return next().plus(-1);
-  }
-
-  private InstanceId next() {
-    return InstanceId.of(firstInstance + values.size() - head);
+    return next.plus(-1);
   }
 
   /** Adds the value of the next instance; {@link #flush} sends it. */
   void write(InstanceId instance, Value value) {
-    Invariant.check(instance.equals(next()), "write at %s, next is %s", instance, next());
+    Invariant.check(instance.equals(next), "write at %s, next is %s", instance, next);
     values.add(value);
+    next = instance.next();
     valueBytes += value.size();
   }
 
   void decided(InstanceId upTo) {
     decided = InstanceId.max(decided, upTo);
-    InstanceId needed = decided.next();
+    long done = decided.number();
     if (valueBytes < streamBytes) {
-      for (AcceptorProgress stream : acceptors.values()) {
-        needed = stream.acked().before(needed) ? stream.acked().next() : needed;
+      for (AcceptorProgress stream : streams) {
+        done = Math.min(done, stream.acked().number());
       }
     }
-    removeBefore(needed.number());
+    removeBefore(done + 1);
   }
 
   private void removeBefore(long instance) {
@@ -314,13 +317,13 @@ final class Phase2 {
    * same message.
    */
   boolean flush() {
-    boolean grown = flushed.before(next());
+    boolean grown = flushed.before(next);
     if (grown && (!opens || activated)) { // before, acceptors may not know each other's addresses
       sendAlongChain();
     }
-    flushed = next();
+    flushed = next;
     Accept last = null;
-    for (AcceptorProgress stream : acceptors.values()) {
+    for (AcceptorProgress stream : streams) {
       if (stream.isLeftBehind(InstanceId.of(firstInstance)) && head < values.size()
           && !spared.contains(stream.acceptor())) {
         effects.sendNow(
@@ -345,7 +348,7 @@ final class Phase2 {
 
   /** Only new values take the chain, and only to acceptors that were sent all earlier ones. */
   private void sendAlongChain() {
-    while (flushed.before(next())) {
+    while (flushed.before(next)) {
       List<NodeId> route = chain.route(stream -> stream.answers() && sendable(stream)
           && stream.sent().next().equals(flushed) && !suspected.contains(stream.acceptor()));
       if (route.isEmpty()) {
@@ -359,7 +362,7 @@ final class Phase2 {
 
   /** As many values as one message should contain. */
   private List<Value> valuesFrom(InstanceId from) {
-    List<Value> run = new ArrayList<>();
+    List<Value> run = new ArrayList<>(1);
     long bytes = 0;
     int at = head + (int) (from.number() - firstInstance);
     while (at < values.size() && run.size() < runCount && bytes < RUN_BYTES) {
@@ -378,7 +381,7 @@ final class Phase2 {
   }
 
   private boolean sendable(AcceptorProgress stream) {
-    return stream.sent().next().before(next()) && stream.open(InstanceId.of(firstInstance))
+    return stream.sent().next().before(next) && stream.open(InstanceId.of(firstInstance))
         && !spared.contains(stream.acceptor());
   }
 
@@ -404,7 +407,7 @@ final class Phase2 {
 
   /** ackWRITE: everything that a write quorum has acknowledged is chosen. */
   private void onAccepted(AcceptorProgress stream, Accepted accepted) {
-    if (!accepted.upTo().before(next())) {
+    if (!accepted.upTo().before(next)) {
       return; // it knows decisions beyond this ballot, so a higher ballot exists
     }
     stream.onAccepted(accepted.upTo());

@@ -58,7 +58,7 @@ public final class Applier implements StateMachine.Context {
   private int format = 1;
   private TokenFloor tokens = TokenFloor.NONE;
   private ClusterId cluster = ClusterId.NONE;
-  private BatchEffects effects = new BatchEffects();
+  private final BatchEffects effects = new BatchEffects();
   private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
   /** Null if nobody compares them. */
   private ResultHashes results;
@@ -257,7 +257,6 @@ public final class Applier implements StateMachine.Context {
       results.end(at);
     }
     effects.handOver(followers, timeMillis, value);
-    effects = new BatchEffects();
   }
 
   private void advanceTime(long to) {
@@ -376,7 +375,7 @@ public final class Applier implements StateMachine.Context {
       results.result(index, result);
     }
     return result.length <= limits.resultBytes()
-        ? new Outcome.Applied(instance, result.clone())
+        ? new Outcome.Applied(instance, result.length == 0 ? EMPTY : result.clone())
         : new Outcome.ResultDropped(instance, "it had " + result.length + " bytes; the limit is "
             + limits.resultBytes() + ", which 'synod limits set' changes");
   }

@@ -7,15 +7,15 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 
-/** Collects which commands of one value take effect, and their events. */
+/** Collects which commands of a value take effect, and their events. */
 public final class BatchEffects {
   /** Gets each value when it is applied; see {@link AppliedValue}. */
   public interface Receiver {
     void applied(long timeMillis, Value value, BitSet commands, List<AppliedValue.Event> events);
   }
 
-  private final BitSet commands = new BitSet();
   private final List<AppliedValue.Event> events = new ArrayList<>();
+  private BitSet commands = new BitSet();
   private int keptEvents;
   private boolean reachedMachine;
 
@@ -35,7 +35,9 @@ public final class BatchEffects {
   }
 
   private void dropNewEvents() {
-    events.subList(keptEvents, events.size()).clear();
+    while (events.size() > keptEvents) {
+      events.remove(events.size() - 1);
+    }
   }
 
   /** Whether the state machine has got a command. */
@@ -49,7 +51,13 @@ public final class BatchEffects {
     return events;
   }
 
+  /** Then it collects for the next value. */
   void handOver(Receiver receiver, long timeMillis, Value value) {
-    receiver.applied(timeMillis, value, commands, events());
+    receiver.applied(
+        timeMillis, value, commands, keptEvents == 0 ? List.of() : List.copyOf(events()));
+    commands = new BitSet();
+    events.clear();
+    keptEvents = 0;
+    reachedMachine = false;
   }
 }

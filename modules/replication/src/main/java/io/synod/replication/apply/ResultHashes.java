@@ -6,14 +6,10 @@ import io.synod.api.model.InstanceId;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogPosition;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,23 +22,13 @@ public final class ResultHashes {
   /** Of later entries, only the instance is known. So an instance fits into any message. */
   private static final int MAX_ENTRIES = 4 << 10;
   private static final int LIST_BYTES = 32 << 10;
-  private static final int OBJECT_BYTES = 160;
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-  private record Kept(ResultList.Hashes hashes, long sumAfter) {
-    int size() {
-      return OBJECT_BYTES + hashes.entries().length;
-    }
-  }
-
-  private final TreeMap<InstanceId, Kept> kept = new TreeMap<>();
   private final LongSupplier maxBytes;
-  private long bytes;
+  private KeptHashes kept = new KeptHashes(InstanceId.NONE);
   private InstanceId origin = InstanceId.NONE;
   private InstanceId last = InstanceId.NONE;
   private long sum;
-  private InstanceId forgotten = InstanceId.NONE;
-  private long forgottenSum;
   /** These three concern the instance that is being applied. */
   private long open;
   private byte[] entries = {};
@@ -61,7 +47,9 @@ public final class ResultHashes {
   }
 
   void events(List<AppliedValue.Event> events) {
-    events.forEach(event -> add(event.index(), LogDigests.hash(event.bytes())));
+    for (int i = 0; i < events.size(); i++) {
+      add(events.get(i).index(), LogDigests.hash(events.get(i).bytes()));
+    }
   }
 
   private void add(int index, long hash) {
@@ -89,11 +77,8 @@ public final class ResultHashes {
     if (length > 0) {
       long hash = chained(instance.number(), open);
       sum += hash;
-      Kept next =
-          new Kept(new ResultList.Hashes(instance, hash, Arrays.copyOf(entries, length)), sum);
-      forgetAbove(maxBytes.getAsLong());
-      kept.put(instance, next);
-      bytes += next.size();
+      shrink();
+      kept.add(instance, hash, sum, entries, length);
       Arrays.fill(entries, 0, length, (byte) 0);
       length = 0;
       open = 0;
@@ -102,26 +87,15 @@ public final class ResultHashes {
 
   /** Gives memory back if there is less of it now. */
   public void shrink() {
-    forgetAbove(maxBytes.getAsLong());
-  }
-
-  private void forgetAbove(long limit) {
-    while (bytes > limit) {
-      Kept oldest = kept.pollFirstEntry().getValue();
-      bytes -= oldest.size();
-      forgotten = oldest.hashes.instance();
-      forgottenSum = oldest.sumAfter;
-    }
+    kept.forgetAbove(maxBytes.getAsLong());
   }
 
   /** A snapshot up to that instance has replaced the state. */
   void beginAfter(InstanceId snapshot) {
-    forgetAbove(0);
+    kept = new KeptHashes(snapshot);
     origin = snapshot;
     last = snapshot;
-    forgotten = snapshot;
     sum = 0;
-    forgottenSum = 0;
   }
 
   /** The sum begins after this instance. */
@@ -137,33 +111,26 @@ public final class ResultHashes {
   public OptionalLong sumAt(InstanceId instance) {
     if (instance.equals(origin)) {
       return OptionalLong.of(0);
-    } else if (instance.before(forgotten) || last.before(instance)) {
+    } else if (instance.before(kept.forgotten()) || last.before(instance)) {
       return OptionalLong.empty();
     }
-    Map.Entry<InstanceId, Kept> newest = kept.floorEntry(instance);
-    return OptionalLong.of(newest == null ? forgottenSum : newest.getValue().sumAfter);
+    return OptionalLong.of(kept.sumAt(instance));
   }
 
   /** Whether all applied instances after that one are still kept. */
   public boolean keepsAllAfter(InstanceId instance) {
-    return !instance.before(forgotten);
+    return !instance.before(kept.forgotten());
   }
 
   /** As many of the kept instances after that one as fit into a message. */
   public ResultList after(InstanceId instance) {
-    List<ResultList.Hashes> found = new ArrayList<>();
-    Iterator<Kept> later = kept.tailMap(instance, false).values().iterator();
-    for (int size = 0; size < LIST_BYTES && later.hasNext(); ) {
-      Kept next = later.next();
-      found.add(next.hashes);
-      size += next.size();
-    }
-    return new ResultList(InstanceId.max(instance, forgotten), found);
+    return new ResultList(
+        InstanceId.max(instance, kept.forgotten()), kept.after(instance, LIST_BYTES));
   }
 
   /** Names the first command that differs; empty if that instance is equal, or not kept. */
   public Optional<String> differenceTo(ResultList.Hashes theirs) {
-    return Optional.ofNullable(kept.get(theirs.instance())).map(Kept::hashes)
+    return kept.of(theirs.instance())
         .filter(own -> own.sum() != theirs.sum()).map(own -> {
           int at = Arrays.mismatch(own.entries(), theirs.entries());
           return at < 0 ? "a command of instance " + own.instance()

@@ -17,8 +17,8 @@ public final class AppliedBytes {
   public static long length(AppliedValue applied) {
     long length = 4L * Long.BYTES + 2L * Integer.BYTES + applied.value().bytes().length
         + (applied.commands().length() + Byte.SIZE - 1) / Byte.SIZE;
-    for (AppliedValue.Event event : applied.events()) {
-      length += 2L * Integer.BYTES + event.bytes().length;
+    for (int i = 0; i < applied.events().size(); i++) {
+      length += 2L * Integer.BYTES + applied.events().get(i).bytes().length;
     }
     return length;
   }
@@ -29,7 +29,8 @@ public final class AppliedBytes {
     out.putLong(applied.digestBefore()).putLong(applied.instance().number())
         .putLong(applied.point().digest()).putLong(applied.timeMillis())
         .putInt(value.length).put(value).putInt(commands.length).put(commands);
-    for (AppliedValue.Event event : applied.events()) {
+    for (int i = 0; i < applied.events().size(); i++) {
+      AppliedValue.Event event = applied.events().get(i);
       out.putInt(event.index()).putInt(event.bytes().length).put(event.bytes());
     }
   }

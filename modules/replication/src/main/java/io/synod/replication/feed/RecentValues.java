@@ -19,6 +19,8 @@ final class RecentValues {
   private static final int HEADER = 2 * Integer.BYTES;
 
   private final ArrayDeque<Run> runs = new ArrayDeque<>();
+  /** The array of the run that was dropped last, for the next one; null if it is in use. */
+  private ByteBuffer free;
   private int count;
   private long bytes;
 
@@ -61,18 +63,26 @@ final class RecentValues {
       }
       capacity = Math.min(Math.min(ARRAY_BYTES, bytes / 4), 2L * last.array.capacity());
     }
-    Packed next = new Packed((int) Math.max(length, capacity));
+    boolean isReused = free != null && free.capacity() >= Math.max(length, capacity / 2);
+    Packed next = new Packed(
+        isReused ? free.clear() : ByteBuffer.allocate((int) Math.max(length, capacity)));
+    free = null;
     runs.add(next);
     return next;
   }
 
   void removeFirst() {
-    bytes -= (runs.getFirst().count() == 1 ? runs.remove() : runs.getFirst()).removeFirst();
+    Run first = runs.getFirst();
+    if (first.count() == 1 && runs.remove() instanceof Packed dropped) {
+      free = dropped.array.capacity() <= bytes ? dropped.array : null;
+    }
+    bytes -= first.removeFirst();
     count--;
   }
 
   void clear() {
     runs.clear();
+    free = null;
     count = 0;
     bytes = 0;
   }
@@ -112,8 +122,8 @@ final class RecentValues {
     private int start;
     private int count;
 
-    Packed(int capacity) {
-      array = ByteBuffer.allocate(capacity);
+    Packed(ByteBuffer array) {
+      this.array = array;
     }
 
     void add(AppliedValue value, int length) {

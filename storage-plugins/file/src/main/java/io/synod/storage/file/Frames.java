@@ -94,7 +94,8 @@ public final class Frames {
     into.putLong(at + 8, position);
     into.putLong(end - ALIGNMENT, length == 0 ? position : 0);
     int next = at + OVERHEAD;
-    for (ByteBuffer part : payload) {
+    for (int i = 0; i < payload.size(); i++) {
+      ByteBuffer part = payload.get(i);
       into.put(next, part, part.position(), part.remaining());
       next += part.remaining();
     }

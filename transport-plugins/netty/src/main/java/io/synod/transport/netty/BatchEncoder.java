@@ -35,8 +35,8 @@ final class BatchEncoder {
       forget();
       parts = codec.encodeInParts(message);
       length = 0;
-      for (ByteBuffer part : parts) {
-        length += part.remaining();
+      for (int i = 0; i < parts.size(); i++) {
+        length += parts.get(i).remaining();
       }
       last = message;
     }
@@ -46,7 +46,10 @@ final class BatchEncoder {
   /** Adds the current message to a batch. */
   void addTo(FrameBatch batch) {
     if (parts.size() == 1 && length <= FrameBatch.SMALL) {
-      batch.add(allocator, parts.get(0).duplicate());
+      ByteBuffer whole = parts.get(0);
+      int start = whole.position();
+      batch.add(allocator, whole);
+      whole.position(start);
     } else {
       if (shared.isEmpty()) {
         share();

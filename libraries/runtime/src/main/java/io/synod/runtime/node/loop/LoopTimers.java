@@ -2,7 +2,7 @@ package io.synod.runtime.node.loop;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The timers of the loop, in the order of their deadlines. Loop thread only. */
 public final class LoopTimers implements Timers {
@@ -11,15 +11,35 @@ public final class LoopTimers implements Timers {
 
   private final Clock clock;
   private final long origin;
-  private final TreeMap<Deadline, Runnable> pending = new TreeMap<>();
+  private final TreeSet<Deadline> pending = new TreeSet<>();
+  /** The time of the first one. Each turn asks for it. */
+  private long earliest = NEVER;
   private long added;
 
   /** Timers with the same time run in the order of their numbers. */
-  private record Deadline(long nanos, long number) implements Comparable<Deadline> {
+  private final class Deadline implements Comparable<Deadline>, Timer {
+    private final long nanos;
+    private final long number = added++;
+    /** Null once it has run or is cancelled, because its owner may keep the timer. */
+    private Runnable task;
+
+    Deadline(long nanos, Runnable task) {
+      this.nanos = nanos;
+      this.task = task;
+    }
+
     @Override
     public int compareTo(Deadline other) {
       return nanos != other.nanos
           ? Long.compare(nanos, other.nanos) : Long.compare(number, other.number);
+    }
+
+    @Override
+    public void cancel() {
+      task = null;
+      if (pending.remove(this) && nanos == earliest) {
+        earliest = pending.isEmpty() ? NEVER : pending.first().nanos;
+      }
     }
   }
 
@@ -30,9 +50,10 @@ public final class LoopTimers implements Timers {
 
   @Override
   public Timer after(long delayNanos, Runnable task) {
-    Deadline deadline = new Deadline(now() + Math.min(Math.max(0, delayNanos), NEVER / 2), added++);
-    pending.put(deadline, task);
-    return () -> pending.remove(deadline);
+    Deadline deadline = new Deadline(now() + Math.min(Math.max(0, delayNanos), NEVER / 2), task);
+    pending.add(deadline);
+    earliest = Math.min(earliest, deadline.nanos);
+    return deadline;
   }
 
   /**
@@ -40,10 +61,14 @@ public final class LoopTimers implements Timers {
    * for a later call.
    */
   public int fire() {
-    Deadline end = new Deadline(now(), added);
+    long now = now();
+    long known = added;
     int fired = 0;
-    while (!pending.isEmpty() && pending.firstKey().compareTo(end) < 0) {
-      pending.pollFirstEntry().getValue().run();
+    while (earliest <= now && pending.first().number < known) {
+      Deadline first = pending.first();
+      Runnable task = first.task;
+      first.cancel();
+      task.run();
       fired++;
     }
     return fired;
@@ -51,7 +76,7 @@ public final class LoopTimers implements Timers {
 
   /** Nanoseconds until the earliest deadline, at least 0, or {@link #NEVER}. */
   long untilNext() {
-    return pending.isEmpty() ? NEVER : Math.max(0, pending.firstKey().nanos() - now());
+    return earliest == NEVER ? NEVER : Math.max(0, earliest - now());
   }
 
   private long now() {

@@ -45,7 +45,9 @@ public final class ReplicaShare implements NodeObserver {
   }
 
   private void set(Sum sum, long value) {
-    host.add(sum, value - added[sum.ordinal()]);
-    added[sum.ordinal()] = value;
+    if (value != added[sum.ordinal()]) {
+      host.add(sum, value - added[sum.ordinal()]);
+      added[sum.ordinal()] = value;
+    }
   }
 }

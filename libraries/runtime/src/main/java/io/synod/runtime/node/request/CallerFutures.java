@@ -21,7 +21,7 @@ public final class CallerFutures {
   private final CallbackExecutor callbacks;
   private final EventLoop loop;
   private final AtomicLong waiting;
-  private Batch batch = new Batch();
+  private Batch batch = new Batch(1);
 
   public CallerFutures(CallbackExecutor callbacks, EventLoop loop) {
     this(callbacks, loop, new AtomicLong());
@@ -76,7 +76,7 @@ public final class CallerFutures {
       return;
     }
     Batch full = batch;
-    batch = new Batch();
+    batch = new Batch(full.size());
     waiting.addAndGet(full.bytes);
     callbacks.run(loop.wakeUp().after(full));
   }
@@ -84,9 +84,14 @@ public final class CallerFutures {
   private record Failed(Throwable cause) {}
 
   private final class Batch implements CallbackExecutor.Batch {
-    private final List<CompletableFuture<?>> stages = new ArrayList<>();
-    private final List<Object> values = new ArrayList<>();
+    private final List<CompletableFuture<?>> stages;
+    private final List<Object> values;
     private long bytes;
+
+    Batch(int expected) {
+      stages = new ArrayList<>(expected);
+      values = new ArrayList<>(expected);
+    }
 
     @Override
     public int size() {
