@@ -19,10 +19,21 @@ final class FlushTask implements Runnable {
   @Override
   public void run() {
     for (int i = 0; i < lines.length; i++) {
-      lines[i].write(batches[i]);
+      if (batches[i].size() > 0) {
+        lines[i].write(batches[i]);
+      }
     }
   }
 
+  /** As {@link PeerConnection#writeDirectly}. Unless it returns true, the task must run next. */
+  boolean writeDirectly() {
+    boolean all = true;
+    for (int i = 0; i < lines.length; i++) {
+      lines[i].writeDirectly(batches[i]);
+      all &= batches[i].size() == 0;
+    }
+    return all;
+  }
   /** Must be called if there is no event loop any more to run the task. */
   void release() {
     for (FrameBatch batch : batches) {

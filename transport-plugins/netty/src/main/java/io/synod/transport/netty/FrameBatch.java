@@ -49,6 +49,25 @@ final class FrameBatch {
     size += piece.readableBytes();
   }
 
+  /** Removes what the socket takes of a batch with one chunk; returns how many bytes that are. */
+  int writeDirectly(Channel channel) {
+    if (buffers.size() != 1 || tail == null) {
+      return 0;
+    }
+    int taken = Sockets.send(channel, tail.internalNioBuffer(0, tail.writerIndex()));
+    tail.skipBytes(taken);
+    size -= taken;
+    if (size == 0) {
+      release();
+    }
+    return taken;
+  }
+
+  /** Whether a socket has taken a part of it. */
+  boolean isBegun() {
+    return tail != null && tail.readerIndex() > 0;
+  }
+
   /** Writes and flushes all frames; the future completes with the last one. */
   ChannelFuture writeTo(Channel channel) {
     int last = buffers.size() - 1;

@@ -269,12 +269,8 @@ final class NettyTransport implements Transport {
   @Override
   public void flush() {
     encoder.forget();
-    if (dirty.isEmpty()) {
-      return;
-    }
-    takeQueued().run();
-    if (outbound instanceof PolledEventLoop polled) {
-      polled.runNonBlockingTasks(0); // after prepared messages that were released before
+    if (!dirty.isEmpty()) {
+      takeQueued().run();
     }
   }
 
@@ -303,7 +299,11 @@ final class NettyTransport implements Transport {
       return false;
     }
     try {
-      outbound.execute(task);
+      if (outbound instanceof PolledEventLoop polled) {
+        polled.pass(task);
+      } else {
+        outbound.execute(task);
+      }
       return true;
     } catch (RejectedExecutionException e) {
       // The transport was closed between the check and the call.

@@ -3,6 +3,7 @@ package io.synod.transport.netty;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslHandler;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
@@ -82,6 +83,7 @@ final class PeerConnection {
   private volatile Optional<String> mismatch = Optional.empty();
   private State state = State.IDLE;
   private Channel channel;
+  private boolean isPlain;
   private int attempt;
   /** When the peer has last accepted a connection at its present address. */
   private OptionalLong welcomedAt = OptionalLong.empty();
@@ -130,6 +132,10 @@ final class PeerConnection {
 
   /** Sends the frames, or keeps them during a connection attempt, or drops them. */
   void write(FrameBatch batch) {
+    if (batch.isBegun() && state != State.CONNECTED) {
+      drop(batch); // another connection must not begin in the middle of a frame
+      return;
+    }
     if (state == State.IDLE) {
       dial(connector, Optional.empty());
     }
@@ -139,6 +145,16 @@ final class PeerConnection {
       pending.add(batch);
     } else {
       drop(batch);
+    }
+  }
+
+  /**
+   * Removes from the batch what the socket takes at once, if no bytes wait before it and none must
+   * be encrypted. Any thread, while the event loop does not run.
+   */
+  void writeDirectly(FrameBatch batch) {
+    if (state == State.CONNECTED && isPlain && Sockets.isDrained(channel)) {
+      waiting.addAndGet(-batch.writeDirectly(channel));
     }
   }
 
@@ -286,6 +302,7 @@ final class PeerConnection {
         return;
       }
       channel = ctx.channel();
+      isPlain = ctx.pipeline().get(SslHandler.class) == null;
       maxFrame = Math.min(connector.limits().maxFrame(), answer.maxFrame());
       state = State.CONNECTED;
       mismatch = otherCluster;

@@ -3,27 +3,68 @@ package io.synod.transport.netty;
 import io.netty.channel.ManualIoEventLoop;
 import io.synod.api.transport.Poller;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
-/** An event loop of Netty without a thread: it runs when the thread that created it polls. */
+/**
+ * An event loop of Netty without a thread: it runs when the thread that created it polls. While it
+ * waits or is not polled, another thread may write to its sockets. So a vote leaves when its fsync
+ * ends, also if the node's loop sleeps or applies commands.
+ */
 final class PolledEventLoop extends ManualIoEventLoop implements Poller {
   /** Netty adds the time to its clock, which must not overflow. */
   private static final long MAX_WAIT_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  /** Held while Netty may write to a socket or close it. */
+  private final Lock sockets;
+  /** The tasks of {@link #pass} that have not run yet. Guarded by that lock. */
+  private int queued;
   /** Netty forgets a wake-up that comes before the thread blocks. */
   private volatile boolean woken;
 
   PolledEventLoop() {
-    super(Thread.currentThread(), Sockets.handler());
+    this(new ReentrantLock());
+  }
+
+  private PolledEventLoop(Lock sockets) {
+    super(Thread.currentThread(),
+        executor -> new UnlockedWait(Sockets.handler().newHandler(executor), sockets));
+    this.sockets = sockets;
   }
 
   @Override
   public void poll(long waitNanos) {
-    if (waitNanos == 0) {
-      runNow();
-    } else {
-      run(Math.min(waitNanos, MAX_WAIT_NANOS));
+    sockets.lock();
+    try {
+      if (waitNanos == 0) {
+        runNow();
+      } else {
+        run(Math.min(waitNanos, MAX_WAIT_NANOS));
+      }
+    } finally {
+      sockets.unlock();
     }
     woken = false;
+  }
+
+  /** Runs a task after all that were passed before. A flush may need no poll. Any thread. */
+  void pass(Runnable task) {
+    sockets.lock();
+    try {
+      if (queued == 0 && task instanceof FlushTask flush && flush.writeDirectly()) {
+        return;
+      }
+      queued++;
+      execute(() -> {
+        queued--;
+        task.run();
+      });
+      if (task instanceof FlushTask && inEventLoop()) {
+        runNonBlockingTasks(0);
+      }
+    } finally {
+      sockets.unlock();
+    }
   }
 
   @Override
@@ -41,7 +82,7 @@ final class PolledEventLoop extends ManualIoEventLoop implements Poller {
   void end(long mostSeconds) {
     shutdownGracefully(0, mostSeconds, TimeUnit.SECONDS);
     while (!isTerminated()) {
-      runNow();
+      poll(0);
     }
   }
 }
