@@ -27,6 +27,7 @@ final class RegisterMessages {
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
   private final ChainMember chain;
+  private final CarriedDecisions decisions;
 
   RegisterMessages(ProtocolStack layers, StoreChecks store, Peers peers,
       PassiveAcceptors passives) {
@@ -40,6 +41,7 @@ final class RegisterMessages {
     this.durablePrefix = new DurablePrefix(layers.context(), layers.configurations(),
         layers.broadcast(), peers, passives);
     this.chain = new ChainMember(layers.context(), layers.acceptor(), layers.broadcast());
+    this.decisions = new CarriedDecisions(layers.context(), acceptor, broadcast);
     layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
   }
 
@@ -70,13 +72,14 @@ final class RegisterMessages {
   }
 
   private void answer(NodeId from, Request request) {
+    decisions.pass();
     if (request instanceof Accept accept) {
       durablePrefix.beforeVotes(from, accept.ballot(), accept.first(), accept.decided());
     }
     acceptor.onRequest(from, request);
     consensus.onBallotSeen(acceptor.promised());
     if (request instanceof Accept accept) {
-      broadcast.onDecisions(from, accept.ballot(), accept.decided());
+      decisions.of(from, accept);
     }
   }
 
@@ -95,6 +98,7 @@ final class RegisterMessages {
   }
 
   void endOfTurn() {
+    decisions.endOfTurn();
     durablePrefix.endOfTurn();
   }
 }
