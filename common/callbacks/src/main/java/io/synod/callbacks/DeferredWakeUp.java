@@ -57,6 +57,14 @@ public final class DeferredWakeUp {
     return Thread.currentThread().equals(deferring);
   }
 
+  /**
+   * Whether a batch runs now. Threads that it releases from {@code join} submit their next commands
+   * just like callbacks, and need not wake the loop either.
+   */
+  public boolean isAnswering() {
+    return deferring != null;
+  }
+
   /** How long the loop may sleep, if it has nothing to do for {@code nanos}. */
   public long limit(long nanos) {
     return batches.get() > 0 ? Math.min(nanos, SLEEP_NANOS) : nanos;

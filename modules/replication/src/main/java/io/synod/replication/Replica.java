@@ -451,6 +451,7 @@ public final class Replica implements ReplicatedStateMachine {
       own.sendPending();
       clients.sendPending();
     }
+    own.endOfTurn();
     readService.endOfTurn();
     forwarder.flush();
   }

@@ -9,6 +9,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -32,6 +33,8 @@ public final class OwnSession {
   private final long maxWaitingBytes;
   private long number = NO_SESSION;
   private boolean opening;
+  /** The commands of one turn share it. */
+  private OptionalLong deadline = OptionalLong.empty();
 
   public OwnSession(
       NodeContext context, SessionTable table, PendingSessions openings, LeaderForwarder forwarder,
@@ -82,8 +85,9 @@ public final class OwnSession {
   }
 
   private PendingCommands.Pending unnumbered(byte[] command, Consumer<Outcome> then) {
+    deadline = deadline.isPresent() ? deadline : OptionalLong.of(deadline());
     return new PendingCommands.Pending(
-        0, LogEntry.command(NO_SESSION, 0, 0, command), deadline(), new Waiter(then));
+        0, LogEntry.command(NO_SESSION, 0, 0, command), deadline.getAsLong(), new Waiter(then));
   }
 
   private long deadline() {
@@ -99,6 +103,10 @@ public final class OwnSession {
         openIfNeeded(); // after a time-out there is no session yet
       });
     }
+  }
+
+  public void endOfTurn() {
+    deadline = OptionalLong.empty();
   }
 
   public void sendPending() {

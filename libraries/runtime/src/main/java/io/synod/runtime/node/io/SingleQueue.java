@@ -8,11 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SingleQueue implements QueueSpace {
   private final SpareHeap spare = SpareHeap.forQueue();
   private final AtomicLong held = new AtomicLong();
+  /** As of the last turn, so that a request need not read the clock. */
+  private volatile long limit = spare.bytes();
 
   /** The last one may exceed the limit, or a large one would never be taken. */
   @Override
   public boolean take(long bytes) {
-    long limit = spare.bytes();
     return limit == SpareHeap.UNLIMITED
         || held.getAndUpdate(now -> now < limit ? now + bytes : now) < limit;
   }
@@ -25,5 +26,6 @@ final class SingleQueue implements QueueSpace {
   @Override
   public void holds(long bytes) {
     held.lazySet(bytes);
+    limit = spare.bytes();
   }
 }
