@@ -9,6 +9,7 @@ import io.synod.tools.bench.move.ReconfigurableSynod;
 import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.bench.move.ReconfigurationBench;
 import io.synod.tools.bench.peers.Comparison;
+import io.synod.tools.bench.peers.ComparisonReport;
 import io.synod.tools.bench.peers.Load;
 import io.synod.tools.bench.scaling.ScalingCommand;
 import io.synod.tools.bench.typed.TypedBench;
@@ -20,6 +21,7 @@ import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,12 +60,15 @@ import picocli.CommandLine.Option;
       "         synod bench --failover --variant cheap-paxos",
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
+      "         synod bench --peers jgroups-1.1 --threads 200 --rate 1000,10000,100000",
       "         synod bench disk",
       "         synod bench groups",
       "         synod bench scaling",
       "         synod bench witness"})
 public final class BenchCommand implements Tool {
   private static final int MAX_OUTSTANDING = 1 << 16;
+  private static final int MAX_THREADS = 4_096;
+  private static final int MAX_RATE = 10_000_000;
   private static final int MAX_PAYLOAD = 1 << 20;
   private static final int MAX_ENTRIES = 20_000_000;
   private static final int MAX_MILLIS = 1_000;
@@ -87,6 +92,17 @@ public final class BenchCommand implements Tool {
           + " --typed 1024)")
   private List<Integer> outstanding;
 
+  @Option(names = "--threads", paramLabel = "N", split = ",",
+      description = "so many threads each send a command and block until its answer; measured as"
+          + " with --peers, after the loads of --outstanding if that is given")
+  private List<Integer> threads = List.of();
+
+  @Option(names = "--rate", paramLabel = "N", split = ",",
+      description = "so many commands a second arrive at random times, and each is timed from when"
+          + " it was due; measured as with --peers, after the other loads, from the lowest rate up"
+          + " to overload")
+  private List<Integer> rates = List.of();
+
   @Option(names = "--payload", paramLabel = "B",
       description = "bytes of a command (default: 128)")
   private Integer payload;
@@ -95,6 +111,12 @@ public final class BenchCommand implements Tool {
   private final NumberOption seconds = NumberOption.seconds(5, "seconds of each measurement; the"
       + " load first runs for a third of this time, at least 1 s, to warm up. Less than a second"
       + " only tries the benchmark").orTrial();
+
+  @Mixin
+  private final NumberOption warmUp = new NumberOption("--warm-up", "S", 120, "with --peers,"
+      + " --threads or --rate: each system first runs until its speed is level, for at most so many"
+      + " seconds, and again under each load, for at most a quarter of them")
+      .range(0, NumberOption.MAX_SECONDS);
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",
       description = "true: fsync before acknowledging; false: keep in memory; other"
@@ -170,14 +192,18 @@ public final class BenchCommand implements Tool {
   @Option(names = "--peers", paramLabel = "LIST", split = ",", arity = "0..1",
       defaultValue = NO_PEERS, fallbackValue = ALL_PEERS,
       description = "also measures other systems, each in its own process: the named ones, or all"
-          + " of apps/benchmarks/. Without --outstanding and --payload, under six loads;"
-          + " with --move,"
-          + " the systems on the class path")
+          + " of apps/benchmarks/; 'synod' names no other. The load has its own thread. Without"
+          + " --outstanding, --threads, --rate and --payload, under six loads; with --move, the"
+          + " systems on the class path")
   private List<String> peers;
 
   @Option(names = "--plot", paramLabel = "FILE", defaultValue = "bench-peers.png",
       description = "file for the chart of --peers (default: ${DEFAULT-VALUE})")
   private Path plot;
+
+  @Option(names = "--curve", paramLabel = "FILE", defaultValue = "bench-latency.png",
+      description = "file for the chart of latency against --rate (default: ${DEFAULT-VALUE})")
+  private Path curve;
 
   @Mixin
   private final DirectoryOption directory = new DirectoryOption();
@@ -211,23 +237,30 @@ public final class BenchCommand implements Tool {
       return new TypedBench(plan, typed)::measure;
     } else if (via == BenchPlan.Via.redis) {
       return new RedisBench(plan, baseline)::measure;
-    } else if (hasPeers()) {
-      List<String> names = peers.equals(List.of(ALL_PEERS)) ? List.of() : peers;
-      return new Comparison(plan, names, loads, plot)::measure;
+    } else if (hasPeers() || hasThreadsOrRates()) {
+      Collection<String> names = !hasPeers() ? List.of()
+          : peers.equals(List.of(ALL_PEERS)) ? Comparison.built().keySet() : peers;
+      return new Comparison(plan, names, loads, warmUp.millis(),
+          new ComparisonReport(durable, plot, curve), runner.err())::measure;
     }
     return new ThroughputBench(plan, baseline, recovery, Optional.ofNullable(parts))::measure;
   }
 
   /** The loads to measure. Also sets the defaults of missing options. */
   private List<Load> loads() {
-    boolean usual = outstanding == null && payload == null;
+    boolean usual = outstanding == null && payload == null && !hasThreadsOrRates();
     if (outstanding == null) {
-      outstanding = move || failover ? List.of(MOVE_OUTSTANDING)
+      outstanding = hasThreadsOrRates() ? List.of()
+          : move || failover ? List.of(MOVE_OUTSTANDING)
           : via == BenchPlan.Via.redis ? List.of(REDIS_CLIENTS)
           : typed.isEmpty() ? List.of(1, 1_024) : List.of(1_024);
     }
     payload = payload == null ? PAYLOAD : payload;
-    return usual ? Load.USUAL : outstanding.stream().map(n -> new Load(n, payload)).toList();
+    return usual ? Load.USUAL : Load.all(outstanding, threads, rates, payload);
+  }
+
+  private boolean hasThreadsOrRates() {
+    return !threads.isEmpty() || !rates.isEmpty();
   }
 
   private boolean hasPeers() {
@@ -279,6 +312,14 @@ public final class BenchCommand implements Tool {
     for (int entries : typed) {
       NumberOption.check("--typed", entries, 1, MAX_ENTRIES);
       given.add("--typed");
+    }
+    for (int number : threads) {
+      NumberOption.check("--threads", number, 1, MAX_THREADS);
+      given.add("--threads");
+    }
+    for (int rate : rates) {
+      NumberOption.check("--rate", rate, 1, MAX_RATE);
+      given.add("--rate");
     }
     Combinations.check(given);
     if (outstanding.size() > 1

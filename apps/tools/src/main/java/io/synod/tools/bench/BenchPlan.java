@@ -5,6 +5,7 @@ import io.synod.register.proposer.RegisterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Deployment;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Row;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ public record BenchPlan(
 
   /** How long each load runs before it is measured. */
   public long warmUpMillis() {
-    return ClosedLoop.isTrial(millis) ? millis : Math.max(1_000, millis / 3);
+    return Traffic.isTrial(millis) ? millis : Math.max(1_000, millis / 3);
   }
 
   public Map<String, String> keys() {

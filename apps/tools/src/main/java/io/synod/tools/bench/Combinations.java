@@ -15,6 +15,10 @@ final class Combinations {
       "--move", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
           "--baseline", "--via client"),
       "--peers", List.of("--reads", "--recovery", "--parts", "--baseline"),
+      "--threads", List.of("--reads", "--recovery", "--parts", "--baseline", "--move", "--failover",
+          "--bandwidth", "--typed", "--via redis"),
+      "--rate", List.of("--reads", "--recovery", "--parts", "--baseline", "--move", "--failover",
+          "--bandwidth", "--typed", "--via redis", "--think"),
       // Its proxies tell the senders apart by the handshake, which TLS hides.
       "--bandwidth", List.of("--tls", "--delay", "--peers", "--move", "--failover", "--via redis"),
       "--typed", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",

@@ -3,6 +3,7 @@ package io.synod.tools.bench;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
@@ -71,7 +72,7 @@ record FailoverBench(BenchPlan plan) {
       return nanos;
     }
     for (int i = 0; i < MAX_PAUSES; i++) {
-      ClosedLoop.Stretch next = load.measure(PAUSE_MILLIS);
+      Stretch next = load.measure(PAUSE_MILLIS);
       if (next.throughput() > 0) {
         return next.longestGapNanos();
       }

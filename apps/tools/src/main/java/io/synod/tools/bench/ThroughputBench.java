@@ -5,6 +5,8 @@ import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Failover;
+import io.synod.tools.load.Stretch;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
@@ -30,7 +32,7 @@ final class ThroughputBench {
   private final Optional<Path> partsChart;
   private final LatencyParts parts = new LatencyParts();
   private final PhysicalLimits limits;
-  private final Map<Case, List<ClosedLoop.Stretch>> rounds = new HashMap<>();
+  private final Map<Case, List<Stretch>> rounds = new HashMap<>();
 
   /** What one row is about. */
   private record Case(BenchPlan plan, int outstanding) {}
@@ -38,7 +40,7 @@ final class ThroughputBench {
   ThroughputBench(
       BenchPlan plan, boolean withBaseline, boolean withRecovery, Optional<Path> partsChart) {
     this.plan = plan;
-    this.limits = new PhysicalLimits(ClosedLoop.isTrial(plan.millis()));
+    this.limits = new PhysicalLimits(Traffic.isTrial(plan.millis()));
     this.withBaseline = withBaseline;
     this.withRecovery = withRecovery;
     this.partsChart = partsChart;
@@ -120,8 +122,8 @@ final class ThroughputBench {
     Case measured = new Case(of, outstanding);
     List<Long> throughputs =
         rounds.get(measured).stream().map(round -> Math.round(round.throughput())).toList();
-    ClosedLoop.Stretch all =
-        rounds.get(measured).stream().reduce(ClosedLoop.Stretch::plus).orElseThrow();
+    Stretch all =
+        rounds.get(measured).stream().reduce(Stretch::plus).orElseThrow();
     return of.row(of.system(), outstanding, of.payload())
         .put("throughput", "commands/s", Math.round(Numbers.median(throughputs)))
         .put("p50Micros", "p50 µs", Numbers.tenths(all.micros(50)))

@@ -6,6 +6,7 @@ import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Failover;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
 import io.synod.tools.report.Samples;
@@ -94,7 +95,7 @@ final class WitnessCommand implements Callable<Integer> {
             .witness(Seat.parse("witness@s3://" + S3Server.BUCKET + "/bench=auxiliary"));
       }
       LocalCluster cluster = nodes.start();
-      if (!ClosedLoop.isTrial(seconds.millis())) {
+      if (!Traffic.isTrial(seconds.millis())) {
         Wait.pause(SETTLE_MILLIS); // the witness is idle then
       }
       return step.measure(cluster, cluster.awaitLeader());

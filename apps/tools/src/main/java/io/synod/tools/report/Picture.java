@@ -38,7 +38,9 @@ public record Picture(Style style, String unit, int width, int height) {
     /** Lines over a parameter that is a number. */
     CURVES,
     /** The same with a logarithmic x axis. */
-    LOGARITHMIC_CURVES
+    LOGARITHMIC_CURVES,
+    /** The same with two logarithmic axes, for values above zero. */
+    LOG_LOG_CURVES
   }
 
   /** Draws a grid with at most {@code across} charts in a row. */
@@ -65,7 +67,7 @@ public record Picture(Style style, String unit, int width, int height) {
     AxesChart<?, ?> chart = switch (style) {
       case BARS, STACKED_BARS, LABELLED_BARS -> bars(series);
       case TWO_AXES -> twoAxes(series);
-      case CURVES, LOGARITHMIC_CURVES -> curves(series);
+      case CURVES, LOGARITHMIC_CURVES, LOG_LOG_CURVES -> curves(series);
     };
     chart.setTitle(series.title());
     chart.setXAxisTitle(series.varies());
@@ -112,7 +114,13 @@ public record Picture(Style style, String unit, int width, int height) {
 
   private XYChart curves(Series series) {
     XYChart chart = new XYChart(width, height);
-    chart.getStyler().setXAxisLogarithmic(style == Style.LOGARITHMIC_CURVES).setYAxisMin(0.0);
+    chart.getStyler().setXAxisLogarithmic(style != Style.CURVES);
+    if (style == Style.LOG_LOG_CURVES) {
+      chart.getStyler().setYAxisLogarithmic(true).setYAxisDecimalPattern("#,##0.###")
+          .setXAxisDecimalPattern("#,##0").setLegendPosition(Styler.LegendPosition.InsideNW);
+    } else {
+      chart.getStyler().setYAxisMin(0.0);
+    }
     for (String name : series.columns()) {
       int column = series.columns().indexOf(name);
       List<Row> measured =

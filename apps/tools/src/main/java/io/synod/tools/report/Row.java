@@ -63,6 +63,11 @@ public final class Row {
     return Double.parseDouble(Objects.requireNonNull(fields.get(name), name).toString());
   }
 
+  /** The truth value with this name. */
+  public boolean is(String name) {
+    return (Boolean) Objects.requireNonNull(fields.get(name), name);
+  }
+
   /** The number with this name in each row. */
   public static List<Double> column(List<Row> rows, String name) {
     return rows.stream().map(row -> row.number(name)).toList();

@@ -109,9 +109,14 @@ public final class Run implements AutoCloseable {
 
   /** Prints a line that stays. */
   public void say(String line) {
+    say(lines, line);
+  }
+
+  /** The same elsewhere, for a line that is no result. */
+  public void say(PrintWriter to, String line) {
     hideProgress();
-    lines.println(line);
-    lines.flush();
+    to.println(line);
+    to.flush();
   }
 
   /** The milliseconds since this value of {@link System#nanoTime}. */

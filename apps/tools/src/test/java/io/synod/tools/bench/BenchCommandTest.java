@@ -153,6 +153,10 @@ class BenchCommandTest {
     assertThat(err.toString()).contains("--move");
     assertThat(bench("--failover", "--tls")).isNotZero();
     assertThat(err.toString()).contains("--tls");
+    assertThat(bench("--rate", "0")).isNotZero();
+    assertThat(bench("--threads", "2", "--move")).isNotZero();
+    assertThat(bench("groups", "--peers-only", "aeron")).isNotZero();
+    assertThat(err.toString()).contains("--rate 0", "--threads cannot", "--peers-only aeron");
     assertThat(bench("--delay", "-1")).isNotZero();
     assertThat(err.toString()).contains("--delay");
     assertThat(bench("--outstanding", "0")).isNotZero();

@@ -14,7 +14,7 @@ import io.synod.server.kv.KeyValuesOnDisk;
 import io.synod.tools.bench.disk.JraftWrites;
 import io.synod.tools.bench.disk.SmallWrites;
 import io.synod.tools.cluster.NodeLogs;
-import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Fork;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class DiskNode extends StateMachineAdapter implements StateMachine.
     options.setElectionTimeoutMs(ELECTION_MILLIS);
     Node node = JraftSystem.service(self, self.getPort(), options).start();
     replica.leads.await();
-    ClosedLoop.Stretch measured = SmallWrites.begin(command -> JraftSystem.submit(node, command))
+    Stretch measured = SmallWrites.begin(command -> JraftSystem.submit(node, command))
         .measure(TimeUnit.SECONDS.toMillis(Long.parseLong(args[2])));
     if (measured.failed() == 0) {
       Fork.send(new Row().put(JraftWrites.RESULT, measured.throughput()));

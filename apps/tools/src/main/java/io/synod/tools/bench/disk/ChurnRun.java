@@ -8,6 +8,7 @@ import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Run;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class ChurnRun {
   private Row interval(ClosedLoop load, long millis, int number)
       throws IOException, InterruptedException {
     long looks = Math.max(1, millis / MILLIS_PER_LOOK);
-    List<ClosedLoop.Stretch> stretches = new ArrayList<>();
+    List<Stretch> stretches = new ArrayList<>();
     List<Footprint> seen = new ArrayList<>();
     for (long look = 0; look < looks; look++) {
       stretches.add(load.measure(millis / looks));
@@ -100,7 +101,7 @@ final class ChurnRun {
         seen.add(Footprint.of(cluster, node));
       }
     }
-    ClosedLoop.Stretch all = stretches.stream().reduce(ClosedLoop.Stretch::plus).orElseThrow();
+    Stretch all = stretches.stream().reduce(Stretch::plus).orElseThrow();
     Row row = new Row().add("second", number * millis / 1e3).add("commands/s", all.throughput())
         .add("p50 ms", all.micros(50) / 1e3).add("p99 ms", all.micros(99) / 1e3)
         .add("data MB", dataBytes() / 1e6)

@@ -11,6 +11,7 @@ import io.synod.server.kv.Operation;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Run;
 import java.io.IOException;
@@ -48,7 +49,7 @@ record DiskRun(Run run, ServerCluster cluster, Row results) {
     }
   }
 
-  private void report(String when, ClosedLoop.Stretch measured, long electionsBefore) {
+  private void report(String when, Stretch measured, long electionsBefore) {
     results.add("writes/s" + when, measured.throughput());
     results.add("longest gap" + when + ", ms", measured.longestGapMillis());
     results.add("elections" + when, (double) cluster.logged(ELECTED).count() - electionsBefore);
@@ -141,7 +142,7 @@ record DiskRun(Run run, ServerCluster cluster, Row results) {
       return System.nanoTime() - began;
     });
     new Thread(copied, "bench-copy").start();
-    ClosedLoop.Stretch measured = writes.measure(MAX_MILLIS, joined);
+    Stretch measured = writes.measure(MAX_MILLIS, joined);
     report(" while a member joins", measured, elections);
     writes.close();
     try {

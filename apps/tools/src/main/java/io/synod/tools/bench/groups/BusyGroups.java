@@ -9,6 +9,9 @@ import io.synod.api.node.Node;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.ProcessWork;
+import io.synod.tools.load.Stretch;
+import io.synod.tools.load.WarmUp;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Fork;
 import io.synod.tools.scenario.Run;
@@ -29,19 +32,24 @@ record BusyGroups(Run run, long millis) {
   private static final int STORED_COMMANDS = 10_000;
   private static final int BLOCK = 512;
 
-  void throughput(ManyGroups system, List<Integer> sizes) throws Exception {
+  void throughput(ManyGroups system, List<Integer> sizes, long warmUpMillis) throws Exception {
     system.start(run.directory());
     for (int size : sizes) {
       system.grow(size);
       String of = " of " + system.name();
-      ClosedLoop.Stretch measured;
+      Stretch measured;
       try (ClosedLoop load = GroupLoad.of(size, size, system::submit).begin()) {
-        load.warmUp(ClosedLoop.warmUpFor(millis));
+        WarmUp warmUp = load.warmUp(warmUpMillis);
+        send(size, (warmUp.level() ? "warm-up, s until level" : "NOT LEVEL after a warm-up, s")
+            + of, warmUp.seconds());
         Map<String, Long> before = system.counts();
+        long allocatedBefore = ProcessWork.allocatedBytes();
         measured = load.measure(millis);
+        long allocated = ProcessWork.allocatedBytes() - allocatedBefore;
         double commands = Math.max(1, measured.nanos().getTotalCount());
         system.counts().forEach((what, count) ->
             send(size, what + " per command" + of, (count - before.get(what)) / commands));
+        send(size, "allocated bytes per command" + of, allocated / commands);
       }
       send(size, "commands/s" + of, measured.throughput());
       send(size, "p99 in ms" + of, measured.micros(99) / 1_000);

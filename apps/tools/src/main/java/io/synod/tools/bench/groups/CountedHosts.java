@@ -20,21 +20,18 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
-/** Counts the messages, replicas and commands of hosts with default settings. */
+/** Counts the messages and commands of hosts with default settings. */
 final class CountedHosts {
   static final GroupSpec THREE_COPIES = GroupSpec.named("three").copies(3);
   static final GroupSpec TWO_COPIES = GroupSpec.named("two").variant("vertical-paxos").copies(2);
 
   final HostCluster cluster;
-  private final Map<String, Counts> sinceStart = new ConcurrentHashMap<>();
+  private final Map<String, Queue<CountingMachine>> sinceStart = new ConcurrentHashMap<>();
   private final LongAdder messages = new LongAdder();
   private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
-
-  private record Counts(Queue<CountingMachine> machines, AtomicInteger started) {}
 
   CountedHosts(Run run, int count) throws Exception {
     cluster = run.hosts(count, this::observe);
@@ -42,14 +39,14 @@ final class CountedHosts {
   }
 
   private void observe(HostBuilder host, Map<String, String> keys) {
-    Counts counts = new Counts(new ConcurrentLinkedQueue<>(), new AtomicInteger());
-    sinceStart.put(keys.get("synod.node"), counts);
+    Queue<CountingMachine> machines = new ConcurrentLinkedQueue<>();
+    sinceStart.put(keys.get("synod.node"), machines);
     NodeConfig config = SynodStarter.explained(
         () -> NodeConfig.resolve(ConfigurationLoader.catalog(), ConfigurationInputs.of(keys)));
-    host.onReplica((group, node) -> counts.started.incrementAndGet())
+    host
         .machines(group -> {
           CountingMachine machine = new CountingMachine();
-          counts.machines.add(machine);
+          machines.add(machine);
           return machine;
         })
         .plugin(new CountedTransport(
@@ -79,13 +76,8 @@ final class CountedHosts {
     return cluster.replicas(groups, GroupInfo::preferredLeader);
   }
 
-  /** How many replicas have started at that host since its start. */
-  int started(int index) {
-    return sinceStart.get(HostCluster.id(index)).started.get();
-  }
-
   long applied() {
-    return sinceStart.values().stream().flatMap(each -> each.machines.stream())
+    return sinceStart.values().stream().flatMap(Queue::stream)
         .mapToLong(CountingMachine::commands).sum();
   }
 

@@ -5,8 +5,8 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Payloads;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -22,13 +22,6 @@ final class GroupLoad {
 
   private GroupLoad() {}
 
-  /** Without zeros, so that it differs from the unused part of a file. */
-  private static byte[] command() {
-    byte[] command = new byte[PAYLOAD];
-    Arrays.fill(command, (byte) 'x');
-    return command;
-  }
-
   static ClosedLoop of(List<Node> groups, int outstanding) {
     return of(groups.size(), outstanding, (group, bytes) -> groups.get(group).submit(bytes));
   }
@@ -36,18 +29,16 @@ final class GroupLoad {
   /** Each command goes to the group that has been without one for the longest time. */
   static ClosedLoop of(
       int groups, int outstanding, BiFunction<Integer, byte[], CompletionStage<Outcome>> submit) {
-    byte[] command = command();
     Queue<Integer> free = new ConcurrentLinkedQueue<>(IntStream.range(0, groups).boxed().toList());
-    return new ClosedLoop(unused -> {
+    return new ClosedLoop(command -> {
       Integer group = free.remove();
       return submit.apply(group, command).whenComplete((outcome, failure) -> free.add(group));
-    }, Math.min(groups, outstanding), 1);
+    }, Math.min(groups, outstanding), PAYLOAD);
   }
 
   /** Gives each a command at once. Blocks until all are applied; returns how many were repeated. */
   static long submitToEach(List<Node> nodes) throws Exception {
-    byte[] command = command();
-    return untilAll(nodes, node -> node.submit(command), Outcome.Applied.class);
+    return untilAll(nodes, node -> node.submit(Payloads.random(PAYLOAD)), Outcome.Applied.class);
   }
 
   static void readEach(List<Node> nodes) throws Exception {

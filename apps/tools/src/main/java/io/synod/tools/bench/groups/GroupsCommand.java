@@ -3,6 +3,7 @@ package io.synod.tools.bench.groups;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.Tool;
 import io.synod.tools.bench.peers.Comparison;
+import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.DirectoryOption;
@@ -44,10 +45,19 @@ public final class GroupsCommand implements Tool {
   private final NumberOption seconds =
       NumberOption.seconds(5, "duration of one measurement; warm-ups grow with it");
 
+  @Option(names = "--warm-up", paramLabel = "S",
+      description = "the throughput is measured when it is level, or after so many seconds"
+          + " (default: twice the square of --seconds, at most 60)")
+  private Integer warmUp;
+
   @Option(names = "--peers",
       description = "also measures the throughput of Ratis and SOFAJRaft, with the smallest number"
           + " of groups")
   private boolean peers;
+
+  @Option(names = "--peers-only", paramLabel = "LIST", split = ",",
+      description = "like --peers, with only these other systems: ratis, jraft")
+  private List<String> chosenPeers = List.of();
 
   @Mixin
   private final DirectoryOption directory = new DirectoryOption();
@@ -61,19 +71,27 @@ public final class GroupsCommand implements Tool {
   @Override
   public Integer call() throws Exception {
     groups.forEach(number -> NumberOption.check("--groups", number, 1, MAX_GROUPS));
+    if (warmUp != null) {
+      NumberOption.check("--warm-up", warmUp, 0, NumberOption.MAX_SECONDS);
+    }
+    if (!PEERS.containsAll(chosenPeers)) {
+      throw CommandFailedException.usage(
+          "--peers-only " + String.join(",", chosenPeers) + ": known: " + PEERS);
+    }
     return runner.run(directory, this::measure);
   }
 
   private Report measure(Run run) throws IOException, InterruptedException {
     Map<String, String> built = Comparison.built();
-    if (peers && !built.keySet().containsAll(PEERS)) {
-      throw CommandFailedException.usage("--peers: " + PEERS + " are not built; ./synod does so");
+    List<String> others = peers && chosenPeers.isEmpty() ? PEERS : chosenPeers;
+    if (!built.keySet().containsAll(others)) {
+      throw CommandFailedException.usage("--peers: " + others + " are not built; ./synod does so");
     }
     for (Part part : parts) {
       List<Integer> sizes =
           groups.isEmpty() ? part.sizes() : groups.stream().sorted().distinct().toList();
       fork(run, part, PartProcess.SYNOD, System.getProperty("java.class.path"), sizes);
-      for (String peer : peers && part == Part.throughput ? PEERS : List.<String>of()) {
+      for (String peer : part == Part.throughput ? others : List.<String>of()) {
         fork(run, part, peer, built.get(peer), sizes.subList(0, 1));
       }
     }
@@ -92,7 +110,8 @@ public final class GroupsCommand implements Tool {
     try (Run own = run.part()) {
       command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath,
           PartProcess.class.getName(), part.name(), system, "" + seconds.get(),
-          own.directory().toAbsolutePath().toString()));
+          own.directory().toAbsolutePath().toString(),
+          "" + (warmUp == null ? ClosedLoop.warmUpFor(seconds.millis()) : warmUp * 1_000L)));
       sizes.forEach(size -> command.add("" + size));
       String what = part + " of " + system;
       run.show("measuring " + what);

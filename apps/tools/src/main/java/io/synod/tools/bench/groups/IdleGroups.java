@@ -3,16 +3,20 @@ package io.synod.tools.bench.groups;
 import static io.synod.tools.bench.groups.CountedHosts.THREE_COPIES;
 import static io.synod.tools.bench.groups.PartProcess.send;
 
+import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
-import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.ProcessWork;
 import io.synod.tools.scenario.Run;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /** Measures what groups cost after one command each, and how long a restart takes. Blocks. */
 record IdleGroups(Run run, long millis) {
+  /** A probe costs the hosts some work. */
+  private static final long PROBE_MILLIS = 200;
+
   void measure(List<Integer> sizes) throws Exception {
     int otherThreads = threads();
     CountedHosts hosts = new CountedHosts(run, ManyGroups.SERVERS);
@@ -38,11 +42,11 @@ record IdleGroups(Run run, long millis) {
   private void idle(CountedHosts hosts, int size) throws InterruptedException {
     Wait.pause(millis); // the compiler of the JVM ends its work
     long messages = hosts.messages();
-    long processor = ClosedLoop.cpuNanos();
+    long processor = ProcessWork.cpuNanos();
     long start = System.nanoTime();
     Wait.pause(millis);
     double seconds = Run.secondsSince(start);
-    send(size, "idle, % of one processor", (ClosedLoop.cpuNanos() - processor) / 1e7 / seconds);
+    send(size, "idle, % of one processor", (ProcessWork.cpuNanos() - processor) / 1e7 / seconds);
     send(size, "idle, messages/s", (hosts.messages() - messages) / seconds);
   }
 
@@ -53,11 +57,21 @@ record IdleGroups(Run run, long millis) {
     long start = System.nanoTime();
     hosts.cluster.start(last);
     send(groups.size(), "restart, s until the host listens", Run.secondsSince(start));
-    HostCluster.await("the replicas have started", () -> hosts.started(last) >= groups.size());
+    awaitReady(hosts.cluster.node(last));
+    send(groups.size(), "restart, s until the host is ready", Run.secondsSince(start));
     List<Node> replicas = hosts.cluster.replicas(groups, group -> HostCluster.name(last));
     GroupLoad.readEach(replicas);
     send(groups.size(), "restart, s until all its replicas answer",
         Run.secondsSince(start));
+  }
+
+  /** Asks what {@code /ready} asks. */
+  private static void awaitReady(Host host) throws InterruptedException {
+    List<String> problems = Wait.until(HostCluster.LIMIT, PROBE_MILLIS,
+        () -> HostCluster.all(List.of(host.overview())).get(0).problems(), List::isEmpty);
+    if (!problems.isEmpty()) {
+      throw new IllegalStateException("the host does not become ready: " + problems);
+    }
   }
 
   private static int threads() {

@@ -11,6 +11,7 @@ import io.synod.api.node.Node;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.scenario.Run;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +75,7 @@ record LeavingHost(Run run) {
         empty.completeExceptionally(e);
       }
     }, "bench-drain").start();
-    ClosedLoop.Stretch measured;
+    Stretch measured;
     try (load) {
       measured = load.begin().measure(2 * HostCluster.LIMIT.toMillis(), empty);
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
-/** The process of one part: {@code PartProcess PART SYSTEM SECONDS DIRECTORY GROUPS...}. */
+/**
+ * The process of one part: {@code PartProcess PART SYSTEM SECONDS DIRECTORY WARM_UP_MILLIS
+ * GROUPS...}.
+ */
 public final class PartProcess {
   static final String SYNOD = "synod";
 
@@ -17,7 +20,8 @@ public final class PartProcess {
 
   public static void main(String[] args) {
     Fork.runAndExit(Path.of(args[3]), run -> measure(run, Part.valueOf(args[0]), args[1],
-        Long.parseLong(args[2]) * 1_000, Stream.of(args).skip(4).map(Integer::valueOf).toList()));
+        Long.parseLong(args[2]) * 1_000, Long.parseLong(args[4]),
+        Stream.of(args).skip(5).map(Integer::valueOf).toList()));
   }
 
   /** Sends one result for this number of groups. */
@@ -25,11 +29,11 @@ public final class PartProcess {
     Fork.send(new Row().put(Numbers.whole(groups) + " groups: " + what, value));
   }
 
-  private static void measure(Run run, Part part, String system, long millis, List<Integer> sizes)
-      throws Exception {
+  private static void measure(Run run, Part part, String system, long millis, long warmUpMillis,
+      List<Integer> sizes) throws Exception {
     switch (part) {
-      case throughput -> new BusyGroups(run, millis)
-          .throughput(system.equals(SYNOD) ? new SynodGroups(run) : named(system), sizes);
+      case throughput -> new BusyGroups(run, millis).throughput(
+          system.equals(SYNOD) ? new SynodGroups(run) : named(system), sizes, warmUpMillis);
       case single -> new BusyGroups(run, millis).single();
       case idle -> new IdleGroups(run, millis).measure(sizes);
       default -> {

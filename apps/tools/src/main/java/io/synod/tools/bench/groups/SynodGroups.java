@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** This build among the compared systems. */
@@ -56,7 +55,6 @@ final class SynodGroups implements ManyGroups {
     ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     long[] all = threads.getAllThreadIds();
     return new TreeMap<>(Map.of("messages", hosts.messages(),
-        "allocated bytes", LongStream.of(threads.getThreadAllocatedBytes(all)).sum(),
         "waits for another thread", Stream.of(threads.getThreadInfo(all)).filter(Objects::nonNull)
             .mapToLong(thread -> thread.getWaitedCount() + thread.getBlockedCount()).sum()));
   }

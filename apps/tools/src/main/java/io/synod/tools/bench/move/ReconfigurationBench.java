@@ -5,6 +5,8 @@ import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
@@ -40,7 +42,7 @@ public final class ReconfigurationBench {
 
   public ReconfigurationBench(BenchPlan plan, List<ReconfigurableSystem.Provider> systems) {
     this.plan = plan;
-    this.limits = new PhysicalLimits(ClosedLoop.isTrial(plan.millis()));
+    this.limits = new PhysicalLimits(Traffic.isTrial(plan.millis()));
     this.systems = List.copyOf(systems);
   }
 
@@ -95,13 +97,13 @@ public final class ReconfigurationBench {
     int to = plan.nodes() - from;
     try (ClosedLoop load = beginLoad(system)) {
       load.measure(plan.warmUpMillis());
-      ClosedLoop.Stretch before = load.sample(plan.millis());
+      Stretch before = load.sample(plan.millis());
       long asked = System.nanoTime();
       CompletableFuture<Long> change = system.voters(to)
           .thenApply(active -> System.nanoTime() - asked).toCompletableFuture();
-      ClosedLoop.Stretch during = load.sample(plan.millis());
+      Stretch during = load.sample(plan.millis());
       long nanos = await(change);
-      ClosedLoop.Stretch after = load.sample(plan.millis());
+      Stretch after = load.sample(plan.millis());
       report.require(during.throughput() > 0);
       return new Row().put("from", ids(from)).put("to", "new voters", ids(to))
           .put("gapBeforeMillis", "gap ms before", Numbers.hundredths(before.longestGapMillis()))

@@ -2,24 +2,24 @@ package io.synod.tools.bench.peers;
 
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.bench.BenchPlan;
-import io.synod.tools.load.StolenTime;
+import io.synod.tools.bench.peers.OneSystem.News;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Numbers;
-import io.synod.tools.report.Picture;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
-import io.synod.tools.report.Series;
 import io.synod.tools.scenario.Fork;
 import io.synod.tools.scenario.Run;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,25 +30,30 @@ public final class Comparison {
   /** The directory in which {@code ./synod} keeps the other systems that it has built. */
   private static final String BUILT = "synod.benchmarks";
   private static final int TIMEOUT_SECONDS = 180;
-  private static final Picture PICTURE = new Picture(Picture.Style.BARS, "× Synod", 1_000, 560);
 
   private final Map<String, String> classPaths = new LinkedHashMap<>();
-  /** A row for each round, by load and system; this build comes first. */
-  private final Map<Load, Map<String, List<Row>>> samples = new LinkedHashMap<>();
-  private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final BenchPlan plan;
   private final List<Load> loads;
-  private final Path plot;
+  private final long warmUpMillis;
+  private final ComparisonReport results;
+  private final PrintWriter progress;
 
-  /** Compares this build with the systems of these names, or with all that are built. */
-  public Comparison(BenchPlan plan, List<String> names, List<Load> loads, Path plot)
-      throws IOException {
+  /**
+   * Compares this build with the systems of these names, which may be none.
+   *
+   * @param progress gets a line for each result as soon as it is known
+   */
+  public Comparison(BenchPlan plan, Collection<String> names, List<Load> loads, long warmUpMillis,
+      ComparisonReport results, PrintWriter progress) throws IOException {
     this.plan = plan;
     this.loads = loads;
-    this.plot = plot;
+    this.warmUpMillis = Traffic.isTrial(plan.millis()) ? 0 : warmUpMillis;
+    this.results = results;
+    this.progress = progress;
     classPaths.put(SynodSystem.NAME, System.getProperty("java.class.path"));
     Map<String, String> built = built();
-    for (String name : names.isEmpty() ? built.keySet() : names) {
+    built.putAll(classPaths);
+    for (String name : names) {
       if (!built.containsKey(name)) {
         throw CommandFailedException.usage("--peers " + name + ": known: " + built.keySet()
             + "; ./synod builds them when 'bench --peers' is called");
@@ -87,25 +92,57 @@ public final class Comparison {
       }
       Collections.reverse(order); // no system always follows the same one
     }
-    return report();
+    return results.report();
   }
 
   private void measureRound(Run run, String system) throws IOException, InterruptedException {
-    long measuring = loads.size() * (plan.seconds() + 1L) * OneSystem.ATTEMPTS;
-    Fork fork = Fork.run(run, command(system, run.part().directory()),
-        Duration.ofSeconds(measuring + TIMEOUT_SECONDS), row -> {});
-    for (int i = 0; i < loads.size(); i++) {
-      if (i == fork.rows().size()) {
-        throw CommandFailedException.failed(system
-            + (fork.exitCode().isPresent() ? " ended without a result" : " did not end")
-            + " under " + loads.get(i) + ": " + fork.lastWords());
-      } else if (fork.rows().get(i).fields().get(OneSystem.LEFT_OUT) instanceof String why) {
-        leftOut.put(system, why);
-        return;
-      }
-      samples.computeIfAbsent(loads.get(i), first -> new LinkedHashMap<>())
-          .computeIfAbsent(system, first -> new ArrayList<>()).add(fork.rows().get(i));
+    Duration limit = Duration.ofMillis(warmUpMillis + plan.millis() * OneSystem.ATTEMPTS)
+        .multipliedBy(loads.size() + 1L).plusSeconds(TIMEOUT_SECONDS);
+    Fork fork = Fork.run(
+        run, command(system, run.part().directory()), limit, row -> receive(run, system, row));
+    if (fork.rows().stream().map(Comparison::news)
+        .noneMatch(news -> news == News.DONE || news == News.LEFT_OUT)) {
+      String failure = system
+          + (fork.exitCode().isPresent() ? " ended before its last result: " : " did not end: ")
+          + fork.lastWords();
+      run.say(progress, failure);
+      results.fail(failure); // the other results may have taken an hour
     }
+  }
+
+  private void receive(Run run, String system, Row row) {
+    switch (news(row)) {
+      case LEFT_OUT -> results.leaveOut(system, (String) row.fields().get("why"));
+      case SECOND -> run.show(speed(system, row));
+      case WARM -> {
+        results.addWarmUp(system, row);
+        run.say(progress, system + ", first warm-up: " + warmUp(row));
+      }
+      case RESULT -> {
+        results.add(system, load(row), row);
+        run.say(progress, speed(system, row) + ", " + warmUp(row)
+            + (row.is("overloaded") ? ", overloaded" : ""));
+      }
+      default -> run.show("stopping " + system);
+    }
+  }
+
+  private static News news(Row row) {
+    return News.valueOf((String) row.fields().get(OneSystem.NEWS));
+  }
+
+  private static Load load(Row row) {
+    return Load.of((String) row.fields().get("load"));
+  }
+
+  private static String speed(String system, Row row) {
+    return "%s, %s: %s commands/s"
+        .formatted(system, load(row), Numbers.whole(row.number("throughput")));
+  }
+
+  private static String warmUp(Row row) {
+    return "%s after %s s"
+        .formatted(row.is("level") ? "level" : "not level", Numbers.whole(row.number("warmUp")));
   }
 
   /**
@@ -128,60 +165,8 @@ public final class Comparison {
     plan.keys().forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
         "" + plan.nodes(), "" + plan.millis(), files.toString(), "" + plan.durable(),
-        plan.deployment().text()));
+        plan.deployment().text(), "" + warmUpMillis));
     loads.forEach(load -> command.add(load.text()));
     return command;
-  }
-
-  private Report report() {
-    List<Row> results = new ArrayList<>();
-    List<Row> againstBest = new ArrayList<>();
-    List<Row> bars = new ArrayList<>();
-    samples.forEach((load, systems) -> {
-      List<Row> rows = new ArrayList<>();
-      Row bar = new Row().show("commands outstanding × size", load);
-      systems.forEach((system, rounds) -> {
-        rows.add(medians(load, system, rounds));
-        bar.show(system,
-            median(rounds, "throughput") / median(systems.get(SynodSystem.NAME), "throughput"));
-      });
-      results.addAll(rows);
-      bars.add(bar);
-      if (rows.size() > 1) {
-        againstBest.add(new Row().show("load", load)
-            .show("throughput, × the best other", ratio(rows, "throughput", Math::max))
-            .show("p99, × the best other", ratio(rows, "p99Micros", Math::min))
-            .show("cpu, × the best other", ratio(rows, "cpuMicrosPerCommand", Math::min)));
-      }
-    });
-    Report report = Report.of(results).put("leftOut", leftOut)
-        .line("stolen: time that the host gave to other virtual machines; above "
-            + StolenTime.MAX_PERCENT + " %, repeat the run later")
-        .line("").table(againstBest).line("");
-    leftOut.forEach((name, why) -> report.line(name + " is left out: " + why));
-    Series series = new Series("Commands per second, as a multiple of Synod's", bars);
-    return report.chart(plot, PICTURE, List.of(series), 1).line("chart: " + plot);
-  }
-
-  private Row medians(Load load, String system, List<Row> rounds) {
-    return plan.row(system, load.outstanding(), load.payload())
-        .put("throughput", "commands/s", Math.round(median(rounds, "throughput")))
-        .put("p50Micros", "p50 µs", median(rounds, "p50"))
-        .put("p99Micros", "p99 µs", median(rounds, "p99"))
-        .put("p999Micros", median(rounds, "p999"))
-        .put("cpuMicrosPerCommand", "cpu µs", median(rounds, "cpu"))
-        .put("stolenPercent", "stolen %", median(rounds, "stolen"))
-        .put("failed", "failed",
-            Row.column(rounds, "failed").stream().mapToLong(Double::longValue).sum());
-  }
-
-  private static double median(List<Row> rounds, String name) {
-    return Numbers.median(Row.column(rounds, name));
-  }
-
-  /** The value of the first system as a multiple of the best other one. */
-  private static double ratio(List<Row> systems, String name, BinaryOperator<Double> better) {
-    List<Double> values = Row.column(systems, name);
-    return values.get(0) / values.stream().skip(1).reduce(better).orElseThrow();
   }
 }

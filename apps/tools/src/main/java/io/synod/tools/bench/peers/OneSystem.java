@@ -2,9 +2,12 @@ package io.synod.tools.bench.peers;
 
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.Wiring;
-import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Deployment;
+import io.synod.tools.load.Plateau;
 import io.synod.tools.load.StolenTime;
+import io.synod.tools.load.Stretch;
+import io.synod.tools.load.Traffic;
+import io.synod.tools.load.WarmUp;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Fork;
 import io.synod.tools.scenario.Run;
@@ -13,30 +16,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The process that measures one system under several loads and sends one row for each: {@code
- * OneSystem NAME NODES MILLIS DIRECTORY DURABLE DEPLOYMENT OUTSTANDINGxPAYLOAD...}.
+ * The process that measures one system under several loads: {@code OneSystem NAME NODES MILLIS
+ * DIRECTORY DURABLE DEPLOYMENT WARM_UP_MILLIS LOAD...}.
  */
 public final class OneSystem {
-  /** The JVM needs some 15 seconds to compile the code of a system completely. */
-  private static final long WARM_UP_MILLIS = 30_000;
-  private static final long SETTLE_MILLIS = 1_000;
-  private static final int APPLY_SECONDS = 60;
   static final int ATTEMPTS = 3;
-  /** The only value of the only row, if the system cannot be measured. */
-  static final String LEFT_OUT = "left out";
+  /** Its values say what a row is about. */
+  static final String NEWS = "news";
+  /** Runs the code for a command so often that the JVM soon compiles it. */
+  static final Load FIRST_LOAD = Load.window(1_024, 128);
+  /** Each further load has a quarter of the first one's time to become level. */
+  private static final int FURTHER_DIVISOR = 4;
+  private static final int APPLY_SECONDS = 60;
+
+  /** The kinds of rows that the process sends. */
+  enum News {
+    LEFT_OUT, SECOND, WARM, RESULT, DONE;
+
+    Row row() {
+      return new Row().put(NEWS, name());
+    }
+  }
 
   private final ComparedSystem system;
   private final Setup setup;
+  private final Consumer<Row> out;
   private long answered;
+  private double bestThroughput;
 
-  private OneSystem(ComparedSystem system, Setup setup) {
+  OneSystem(ComparedSystem system, Setup setup, Consumer<Row> out) {
     this.system = system;
     this.setup = setup;
+    this.out = out;
   }
 
   public static void main(String[] args) {
@@ -46,28 +63,19 @@ public final class OneSystem {
   private static void measureAll(Run run, String[] args) throws Exception {
     int nodes = Integer.parseInt(args[1]);
     long millis = Long.parseLong(args[2]);
-    long warmUp = ClosedLoop.isTrial(millis) ? 0 : WARM_UP_MILLIS;
-    List<Load> loads = Stream.of(args).skip(6).map(Load::of).toList();
+    long warmUpMillis = Long.parseLong(args[6]);
+    List<Load> loads = Stream.of(args).skip(7).map(Load::of).toList();
     Setup setup = new Setup(
         nodes, run.directory(), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
     ComparedSystem.Provider provider = provider(args[0]);
     Optional<String> lacks = provider.lacks(setup.deployment());
     if (lacks.isPresent()) {
-      Fork.send(new Row().put(LEFT_OUT, lacks.get()));
+      Fork.send(News.LEFT_OUT.row().put("why", lacks.get()));
       return;
     }
     try (Wiring wiring = setup.deployment().wire(nodes, setup.directory());
         ComparedSystem system = provider.start(setup, wiring)) {
-      OneSystem one = new OneSystem(system, setup);
-      for (Load load : loads) {
-        new ClosedLoop(system::submit, load.outstanding(), load.payload())
-            .thinking(setup.deployment().think()).run(warmUp / loads.size(), 0);
-      }
-      for (Load load : loads) {
-        Row measured = one.measure(load, millis);
-        one.awaitEqual();
-        Fork.send(measured);
-      }
+      new OneSystem(system, setup, Fork::send).measureEach(loads, warmUpMillis, millis);
     }
   }
 
@@ -79,28 +87,68 @@ public final class OneSystem {
         .filter(offer -> name.startsWith(offer.name())).findFirst().orElseThrow();
   }
 
-  /** The least disturbed attempt, whatever its result is. */
-  private Row measure(Load load, long millis) throws InterruptedException {
-    Row best = run(load, millis);
-    for (int i = 1; i < ATTEMPTS && best.number("stolen") > StolenTime.MAX_PERCENT; i++) {
-      Row next = run(load, millis);
+  void measureEach(List<Load> loads, long warmUpMillis, long millis) throws InterruptedException {
+    if (warmUpMillis > 0) {
+      try (Traffic traffic = FIRST_LOAD.begin(system, Duration.ZERO)) {
+        WarmUp first = warmUp(FIRST_LOAD, traffic, Plateau.ofNewJvm(), warmUpMillis);
+        out.accept(with(first, News.WARM.row()));
+      }
+    }
+    boolean overloaded = false;
+    for (Load load : loads) {
+      // A single stall also looks like an overload, so a rate that the system has reached is tried.
+      if (overloaded && load.hasRate() && load.number() > bestThroughput) {
+        continue;
+      }
+      Row result;
+      try (Traffic traffic = load.begin(system, setup.deployment().think())) {
+        WarmUp own = warmUp(load, traffic, Plateau.ofWarmJvm(), warmUpMillis / FURTHER_DIVISOR);
+        result = with(own, leastDisturbed(traffic, millis)).put("load", load.text());
+      }
+      awaitEqual();
+      out.accept(result);
+      overloaded = result.is("overloaded");
+    }
+    out.accept(News.DONE.row());
+  }
+
+  private WarmUp warmUp(Load load, Traffic traffic, Plateau plateau, long mostMillis)
+      throws InterruptedException {
+    return WarmUp.of(traffic, plateau, mostMillis, second -> {
+      note(second);
+      out.accept(News.SECOND.row().put("load", load.text()).put("throughput", second.throughput()));
+    });
+  }
+
+  private static Row with(WarmUp warmUp, Row row) {
+    return row.put("warmUp", warmUp.seconds()).put("level", warmUp.level());
+  }
+
+  private void note(Stretch measured) {
+    answered += measured.nanos().getTotalCount();
+    bestThroughput = Math.max(bestThroughput, measured.throughput());
+  }
+
+  /** The choice does not depend on the result. */
+  private Row leastDisturbed(Traffic traffic, long millis) throws InterruptedException {
+    int attempts = Traffic.isTrial(millis) ? 1 : ATTEMPTS;
+    Row best = attempt(traffic, millis);
+    for (int i = 1; i < attempts && best.number("stolen") > StolenTime.MAX_PERCENT; i++) {
+      Row next = attempt(traffic, millis);
       best = next.number("stolen") < best.number("stolen") ? next : best;
     }
     return best;
   }
 
-  private Row run(Load load, long millis) throws InterruptedException {
-    try (ClosedLoop loop = new ClosedLoop(system::submit, load.outstanding(), load.payload())
-        .thinking(setup.deployment().think()).begin()) {
-      answered += loop.measure(Math.min(millis, SETTLE_MILLIS)).nanos().getTotalCount();
-      StolenTime before = StolenTime.now();
-      ClosedLoop.Stretch measured = loop.sample(millis);
-      answered += measured.nanos().getTotalCount();
-      return new Row().put("stolen", StolenTime.now().percentSince(before))
-          .put("throughput", measured.throughput()).put("p50", measured.micros(50))
-          .put("p99", measured.micros(99)).put("p999", measured.micros(99.9))
-          .put("cpu", measured.cpuMicrosPerCommand()).put("failed", measured.failed());
-    }
+  private Row attempt(Traffic traffic, long millis) throws InterruptedException {
+    StolenTime before = StolenTime.now();
+    Stretch measured = traffic.sample(millis);
+    note(measured);
+    return News.RESULT.row().put("stolen", StolenTime.now().percentSince(before))
+        .put("throughput", measured.throughput()).put("p50", measured.micros(50))
+        .put("p99", measured.micros(99)).put("p999", measured.micros(99.9))
+        .put("cpu", measured.cpuMicrosPerCommand()).put("failed", measured.failed())
+        .put("overloaded", traffic.overloads(measured));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.synod.api.membership.Change;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
 import io.synod.tools.scenario.Run;
@@ -103,7 +104,7 @@ final class LargeStateSeries {
     return Integer.toString(next.getAndIncrement() % keys).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static Row row(String what, ClosedLoop.Stretch measured) {
+  private static Row row(String what, Stretch measured) {
     return new Row().add("meanwhile", what).add(LoadSeries.P99, measured.micros(99))
         .add(LoadSeries.THROUGHPUT, measured.throughput())
         .add("longest gap ms", measured.longestGapMillis()).add("took s", measured.seconds());

@@ -3,6 +3,7 @@ package io.synod.tools.bench.scaling;
 import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
 import io.synod.tools.scenario.Run;
@@ -44,7 +45,7 @@ record LoadSeries(Run run, long millis) {
       run.show("commands of " + size + " bytes");
       // 1 MB outstanding, but enough commands to fill a batch.
       int outstanding = Math.max(FEWEST_OUTSTANDING, Math.min(MAX_OUTSTANDING, LARGEST / size));
-      ClosedLoop.Stretch measured = load(cluster, outstanding, size).run(millis / 2, millis);
+      Stretch measured = load(cluster, outstanding, size).run(millis / 2, millis);
       rows.add(new Row().add("bytes", "" + size).add("MB/s", measured.throughput() * size / MB)
           .add(P99, measured.micros(99)).add(THROUGHPUT, measured.throughput())
           .add(CPU, measured.cpuMicrosPerCommand()));
@@ -59,8 +60,8 @@ record LoadSeries(Run run, long millis) {
       run.show(nodes + " nodes");
       try (Run part = run.part()) {
         LocalCluster cluster = part.nodes(nodes).start();
-        ClosedLoop.Stretch many = load(cluster, MAX_OUTSTANDING, PAYLOAD).run(millis / 2, millis);
-        ClosedLoop.Stretch one = load(cluster, 1, PAYLOAD).run(millis / 2, millis);
+        Stretch many = load(cluster, MAX_OUTSTANDING, PAYLOAD).run(millis / 2, millis);
+        Stretch one = load(cluster, 1, PAYLOAD).run(millis / 2, millis);
         rows.add(new Row().add("nodes", "" + nodes).add(THROUGHPUT, many.throughput())
             .add("p50 µs of one command", one.micros(50)).add(P99, many.micros(99))
             .add(CPU, many.cpuMicrosPerCommand())
@@ -81,7 +82,7 @@ record LoadSeries(Run run, long millis) {
       load.measure(millis);
       for (int part = 1; part <= PARTS; part++) {
         run.show("under load: part " + part + " of " + PARTS);
-        ClosedLoop.Stretch measured = load.measure(each);
+        Stretch measured = load.measure(each);
         rows.add(new Row().add("s", "" + part * each / 1_000).add(THROUGHPUT, measured.throughput())
             .add("heap MB after collection", heapAfterCollection() / MB)
             .add(P99, measured.micros(99)).add("disk MB",

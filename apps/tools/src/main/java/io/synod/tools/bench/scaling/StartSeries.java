@@ -7,6 +7,7 @@ import io.synod.server.kv.Operation;
 import io.synod.server.resp.ShardSlots;
 import io.synod.server.shards.Shards;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
 import io.synod.tools.scenario.Run;
@@ -43,7 +44,7 @@ record StartSeries(Run run, long millis) {
     for (int step = 0; step < STEPS; step++) {
       String seconds = "" + step * millis / 1_000;
       run.show("new servers after " + seconds + " s of load");
-      ClosedLoop.Stretch measured = load.measure(millis);
+      Stretch measured = load.measure(millis);
       rows.add(new Row().add("after s", seconds).add(LoadSeries.THROUGHPUT, measured.throughput())
           .add(LoadSeries.P99, measured.micros(99)));
     }

@@ -6,6 +6,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Stretch;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
@@ -77,7 +78,7 @@ public record TypedBench(BenchPlan plan, List<Integer> sizes) {
       load.warmUp(plan.compileMillis());
       run.show(kind + ": measuring " + Numbers.whole(size) + " entries");
       long ballot = ballot(leader);
-      ClosedLoop.Stretch measured = load.sample(plan.millis() * plan.rounds());
+      Stretch measured = load.sample(plan.millis() * plan.rounds());
       return new Row().add("commands", kind).add("entries", size)
           .put(THROUGHPUT, "commands/s", Math.round(measured.throughput()))
           .put(PAUSE, "longest pause ms", Math.round(measured.longestGapMillis()))
