@@ -20,8 +20,8 @@ import org.agrona.concurrent.NoOpLock;
  */
 final class AeronNode implements AutoCloseable {
   private static final int PORTS = 5;
-  /** Forces data and metadata of each recorded block. */
-  private static final int SYNC = 2;
+  /** Forces the data of each recorded block without the file's metadata, as Synod does. */
+  private static final int SYNC = 1;
 
   private final CountingService service = new CountingService();
   private final ClusteredMediaDriver driver;

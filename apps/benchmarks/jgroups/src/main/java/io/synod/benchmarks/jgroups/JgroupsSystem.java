@@ -72,7 +72,11 @@ final class JgroupsSystem implements ComparedSystem {
         .orElseThrow(() -> new IllegalStateException("no leader after a minute"));
   }
 
-  /** The project's raft.xml with TCP as in its tcp.xml, and without delays. */
+  /**
+   * The project's raft.xml with TCP and credits as in JGroups' tcp.xml, and without delays. The
+   * default cache of 1,024 entries is too small for the outstanding commands, so that nodes would
+   * read them back from their files to apply them.
+   */
   private static String stack(int node, List<NodeAddresses> ports, Setup setup) {
     NodeAddresses own = ports.get(node);
     String hosts = ports.stream().map(each -> "127.0.0.1[" + each.member().port() + "]")
@@ -95,12 +99,13 @@ final class JgroupsSystem implements ComparedSystem {
           <pbcast.STABLE desired_avg_gossip="50000" max_bytes="4M"/>
           <raft.NO_DUPES/>
           <pbcast.GMS print_local_addr="false" join_timeout="500"/>
-          <UFC max_credits="4M" min_threshold="0.4"/>
-          <MFC max_credits="4M" min_threshold="0.4"/>
+          <UFC max_credits="10M" min_threshold="0.4"/>
+          <MFC max_credits="10M" min_threshold="0.4"/>
           <FRAG4 frag_size="60K"/>
           <raft.ELECTION/>
           <raft.RAFT members="%s" raft_id="n%d" log_dir="%s" log_use_fsync="%b"
-                     log_class="org.jgroups.protocols.raft.FileBasedLog" max_log_size="64M"/>
+                     log_class="org.jgroups.protocols.raft.FileBasedLog" max_log_size="64M"
+                     max_log_cache_size="16384"/>
           <raft.REDIRECT/>
           <raft.CLIENT bind_addr="127.0.0.1" port="%d"/>
         </config>

@@ -78,6 +78,8 @@ final class ComparedRatis implements ComparedSystem {
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // By default each new commit index is another log entry.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+    // By default the leader refuses more than 4,096 outstanding commands.
+    RaftServerConfigKeys.Write.setElementLimit(properties, 1 << 16);
     // With the default time-outs a pause of the garbage collector changes the leader.
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_SECOND.multiply(2));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_SECOND.multiply(3));
