@@ -66,7 +66,12 @@ final class JgroupsSystem implements ComparedSystem {
     channel.connect("bench");
   }
 
+  /** A node that joins under load does not catch up until the load pauses. */
   private void awaitLeader() throws InterruptedException {
+    if (!Wait.until(Duration.ofMinutes(2), 10,
+        () -> channels.stream().allMatch(each -> each.getView().size() == channels.size()))) {
+      throw new IllegalStateException("the nodes have not found each other after two minutes");
+    }
     leader = Wait.until(Duration.ofMinutes(1), 10,
         () -> handles.stream().filter(RaftHandle::isLeader).findFirst(), Optional::isPresent)
         .orElseThrow(() -> new IllegalStateException("no leader after a minute"));
@@ -75,7 +80,8 @@ final class JgroupsSystem implements ComparedSystem {
   /**
    * The project's raft.xml with TCP and credits as in JGroups' tcp.xml, and without delays. The
    * default cache of 1,024 entries is too small for the outstanding commands, so that nodes would
-   * read them back from their files to apply them.
+   * read them back from their files to apply them. FD_SOCK is left out: it would connect to the
+   * transport's external port and block it, so that the third node would not find the others.
    */
   private static String stack(int node, List<NodeAddresses> ports, Setup setup) {
     NodeAddresses own = ports.get(node);
@@ -91,14 +97,13 @@ final class JgroupsSystem implements ComparedSystem {
                thread_pool.max_threads="100" bundler.max_size="64K" diag.enabled="false"/>
           <TCPPING initial_hosts="%s" port_range="0"/>
           <MERGE3 max_interval="30000" min_interval="10000"/>
-          <FD_SOCK/>
           <FD_ALL3/>
           <VERIFY_SUSPECT timeout="1500"/>
           <pbcast.NAKACK2 use_mcast_xmit="false"/>
           <UNICAST3 conn_expiry_timeout="0"/>
           <pbcast.STABLE desired_avg_gossip="50000" max_bytes="4M"/>
           <raft.NO_DUPES/>
-          <pbcast.GMS print_local_addr="false" join_timeout="500"/>
+          <pbcast.GMS print_local_addr="false" join_timeout="2000"/>
           <UFC max_credits="10M" min_threshold="0.4"/>
           <MFC max_credits="10M" min_threshold="0.4"/>
           <FRAG4 frag_size="60K"/>
