@@ -49,7 +49,7 @@ case ${1:-} in
     ;;
   bench)
     # The first use of a page is slow, and must not be part of a measurement. Subcommands start JVMs of their own.
-    if [[ ${2:--} == -* && $user_options != *-Xms* && ! $* =~ --(help|peers|move|failover) ]]; then
+    if [[ ${2:--} == -* && $user_options != *-Xms* && ! $* =~ --(help|peers|threads|rate|move|failover) ]]; then
       options+=(-XX:InitialRAMPercentage=12 -XX:MaxHeapFreeRatio=100 -XX:+AlwaysPreTouch)
     fi
     ;;
