@@ -133,7 +133,9 @@ public final class ComparisonReport {
         .put("p99", "p99 latency", ratio.apply("p99", Math::min))
         .put("cpu", "processor time", ratio.apply("cpu", Math::min))
         .put("level", "all level",
-            isLevel(own) && others.values().stream().allMatch(ComparisonReport::isLevel)));
+            isLevel(own) && others.values().stream().allMatch(ComparisonReport::isLevel))
+        .put("stolenPercent", "stolen %", systems.values().stream()
+            .mapToDouble(rounds -> median(rounds, "stolen")).max().orElseThrow()));
   }
 
   private void warn(Report report) {
