@@ -34,7 +34,8 @@ record FailoverBench(BenchPlan plan) {
     for (int round = 1; round <= plan.rounds(); round++) {
       for (Failure failure : FAILURES) {
         run.show("round " + round + ": " + failure.label);
-        pauses.add(failure.label, pauseMillis(cluster, failure));
+        boolean last = round == plan.rounds() && FAILURES.indexOf(failure) == FAILURES.size() - 1;
+        pauses.add(failure.label, pauseMillis(cluster, failure, last));
       }
     }
     return Report.of(pauses.rows((failure, millis) -> new Row()
@@ -45,7 +46,7 @@ record FailoverBench(BenchPlan plan) {
         .put("rounds", millis)));
   }
 
-  private double pauseMillis(ServerCluster cluster, Failure failure)
+  private double pauseMillis(ServerCluster cluster, Failure failure, boolean last)
       throws IOException, InterruptedException {
     int leader = cluster.awaitLeader();
     int other = IntStream.range(0, cluster.size())
@@ -62,7 +63,9 @@ record FailoverBench(BenchPlan plan) {
       nanos = Math.max(nanos, restOfLongPause(load, nanos));
     }
     cluster.kill(List.of(victim));
-    cluster.restart(victim);
+    if (!last) {
+      cluster.restart(victim);
+    }
     return Numbers.tenths(nanos / 1e6);
   }
 
