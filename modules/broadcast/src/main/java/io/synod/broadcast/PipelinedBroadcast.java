@@ -7,6 +7,7 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
+import io.synod.api.effect.Timers;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.LeadershipLost;
 import io.synod.api.event.ConsensusEvent;
@@ -72,7 +73,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final CatchUpServer server;
   private Consumer<BroadcastEvent> events = event -> {};
   private Ballot announceIn;
-  private boolean announcing;
+  /** Null unless a decision waits for the next proposal to report it. */
+  private Timers.Timer announcement;
   private long awaitedUntil;
   private Ballot learnedIn = Ballot.BOTTOM;
   private boolean changing;
@@ -441,7 +443,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     proposer.stop();
     leaderReadIndex.lost();
     marks.lost();
-    announceIn = null;
+    cancelAnnouncement();
   }
 
   @Override
@@ -484,7 +486,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     boolean piggybacked = consensus.flush();
     if (announceIn != null) {
       if (piggybacked) {
-        announceIn = null;
+        cancelAnnouncement();
       } else if (changing || context.clock().nanos() - awaitedUntil < 0) {
         announce();
       } else {
@@ -497,17 +499,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   /** If no caller waits for the decision, the next proposal will probably report it soon. */
   private void announceSoon() {
-    if (!announcing) {
-      announcing = true;
-      InstanceId waiting = learner.decided();
-      context.timers().lazily(ANNOUNCED_WITHIN_NANOS, () -> {
-        announcing = false;
-        if (waiting.equals(learner.decided())) {
-          announce();
-        } else if (announceIn != null) { // a later decision, whose time is not over
-          announceSoon();
-        }
-      });
+    if (announcement == null) {
+      announcement = context.timers().lazily(ANNOUNCED_WITHIN_NANOS, this::announce);
     }
   }
 
@@ -515,7 +508,15 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private void announce() {
     if (announceIn != null) {
       tracker.tell(new Decided(announceIn, learner.decided()));
-      announceIn = null;
+      cancelAnnouncement();
+    }
+  }
+
+  private void cancelAnnouncement() {
+    announceIn = null;
+    if (announcement != null) {
+      announcement.cancel();
+      announcement = null;
     }
   }
 }

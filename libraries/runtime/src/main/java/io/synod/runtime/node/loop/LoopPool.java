@@ -156,7 +156,8 @@ public final class LoopPool implements AutoCloseable {
       state.set(SCHEDULED);
       worker.busySince = System.nanoTime();
       running = worker;
-      boolean goesOn = loop.runTurn();
+      // The timer of an alarm may be cancelled, and the task of a wake-up may have run already.
+      boolean goesOn = !loop.hasWork() && loop.sleepNanos() > 0 || loop.runTurn();
       running = null;
       worker.busySince = Worker.IDLE;
       if (!goesOn) {
@@ -166,7 +167,7 @@ public final class LoopPool implements AutoCloseable {
       }
     }
 
-    /** Returns false if a timer is due already. An earlier alarm is kept: it only costs a turn. */
+    /** Returns false if a timer is due already. An earlier alarm is kept, as that is cheaper. */
     private boolean setAlarm() {
       long sleep = loop.sleepNanos();
       long now = System.nanoTime();

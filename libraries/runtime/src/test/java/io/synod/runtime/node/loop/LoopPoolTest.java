@@ -1,8 +1,10 @@
 package io.synod.runtime.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
+import io.synod.api.effect.Timers;
 import io.synod.api.transport.Transport;
 import io.synod.serving.LoopTask;
 import java.time.Duration;
@@ -58,6 +60,20 @@ class LoopPoolTest {
     IntStream.range(0, 20_000).parallel().forEach(i -> loop.post(() -> count[0]++));
     loop.post(() -> counted.complete(count[0]));
     assertThat(counted).succeedsWithin(PATIENCE).isEqualTo(20_000);
+  }
+
+  @Test
+  void theAlarmOfACancelledTimerCostsNoTurn() {
+    CompletableFuture<Timers.Timer> early = new CompletableFuture<>();
+    CompletableFuture<Long> turns = new CompletableFuture<>();
+    EventLoop loop = start(timers, () -> early.complete(timers.after(200_000_000, () -> {})));
+    await().until(() -> early.isDone() && loop.thread() == null);
+    loop.post(() -> {
+      long before = loop.step();
+      early.join().cancel();
+      timers.after(300_000_000, () -> turns.complete(loop.step() - before));
+    });
+    assertThat(turns).succeedsWithin(PATIENCE).isEqualTo(1L);
   }
 
   @Test
