@@ -44,6 +44,16 @@ class DeferredWakeUpTest {
   }
 
   @Test
+  void everyThreadSeesThatItAnswersUntilTheLoopIsWoken() {
+    CallbackExecutor.Batch batch = batch(() -> {}, () -> {});
+    batch.run(0);
+    assertThat(CompletableFuture.supplyAsync(wakeUp::isAnswering).join()).isTrue();
+    batch.run(1);
+    assertThat(wakeUp.isAnswering()).isFalse();
+    assertThat(events).containsExactly("woken");
+  }
+
+  @Test
   void theLoopSleepsBrieflyUntilTheLastCallbackHasEndedInAnyWay() {
     CallbackExecutor.Batch batch = batch(this::request, () -> {
       throw new IllegalStateException("of the user");

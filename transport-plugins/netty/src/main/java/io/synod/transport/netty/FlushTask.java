@@ -34,6 +34,7 @@ final class FlushTask implements Runnable {
     }
     return all;
   }
+
   /** Must be called if there is no event loop any more to run the task. */
   void release() {
     for (FrameBatch batch : batches) {

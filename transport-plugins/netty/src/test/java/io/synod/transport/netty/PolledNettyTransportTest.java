@@ -3,6 +3,8 @@ package io.synod.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.api.message.Message;
+import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
@@ -13,11 +15,17 @@ import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.contracts.TransportNode;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -64,6 +72,66 @@ class PolledNettyTransportTest extends NettyTransportTest {
 
       pollUntilAMessageArrives(peer, poller);
     }
+  }
+
+  @Test
+  @Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aPreparedMessageLeavesWhileTheLoopIsBusy() throws Exception {
+    try (Transport transport = transport(settings())) {
+      Poller poller = transport.poller().orElseThrow();
+      connect(n1(), transport);
+      pollUntilReached(n1(), transport, poller);
+      Message vote = new ReadIndex(2);
+      CompletableFuture.runAsync(
+          transport.prepare(List.of(n1().id()), List.of(vote)).orElseThrow()).join();
+
+      assertThat(n1().awaits(received -> received.message().equals(vote))).isNotEmpty();
+    }
+  }
+
+  /** The socket takes only a part of some frame, and Netty must send the rest before all others. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void messagesOfBothThreadsStayWholeAndInOrderWhenTheSocketIsFull() throws Exception {
+    int count = 4_000;
+    Settings roomy = settings().with(NettySettings.PEER_QUEUE, 64L << 20);
+    TransportNode peer = node("c", "n4", ANYWHERE, roomy);
+    CompletableFuture<Void> reads = new CompletableFuture<>();
+    ExecutorService others = Executors.newCachedThreadPool();
+    try (Transport transport = transport(roomy)) {
+      Poller poller = transport.poller().orElseThrow();
+      connect(peer, transport);
+      pollUntilReached(peer, transport, poller);
+      others.execute(() -> peer.busyWith(reads::join));
+      for (int i = 0; i < count; i++) {
+        Message numbered = new Forward(List.of(ByteBuffer.allocate(3_001).putInt(i).array()));
+        Runnable send = transport.prepare(List.of(peer.id()), List.of(numbered)).orElseThrow();
+        CompletableFuture.runAsync(send, i % 16 == 0 ? Runnable::run : others).join();
+        if (i == count * 3 / 4) {
+          reads.complete(null);
+        }
+      }
+      List<Integer> numbers = List.of();
+      while (numbers.size() < count) {
+        poller.poll(TimeUnit.MILLISECONDS.toNanos(1));
+        numbers = peer.arrived().stream().map(TransportNode.Received::message)
+            .filter(Forward.class::isInstance)
+            .map(numbered -> ByteBuffer.wrap(((Forward) numbered).entries().get(0)).getInt())
+            .toList();
+      }
+      assertThat(numbers).isEqualTo(IntStream.range(0, count).boxed().toList());
+    } finally {
+      reads.complete(null);
+      others.shutdown();
+    }
+  }
+
+  private static void pollUntilReached(TransportNode peer, Transport transport, Poller poller) {
+    do {
+      transport.send(peer.id(), new ReadIndex(1));
+      transport.flush();
+      poller.poll(TimeUnit.MILLISECONDS.toNanos(10));
+    } while (peer.arrived().stream().noneMatch(received -> received.from().equals(SELF)));
   }
 
   private void connect(TransportNode peer, Transport transport) throws TransportException {

@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
@@ -16,6 +17,7 @@ import io.synod.host.replica.HostedReplica;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,14 @@ class CostInHostsTest {
     assertThat(List.of(messages, records, syncs))
         .as("messages, records and fsyncs, as multiples of the least")
         .allSatisfy(sum -> assertThat(sum / SEEDS).isBetween(0.99, 1.1));
+  }
+
+  /** It includes the simulator and its oracles, and is less if the JVM optimizes fully. */
+  @Test
+  void commandAllocatesLittle() {
+    submitForTenSeconds(new ScriptedHosts("multi-paxos", counts, 1)); // loads the classes
+    long commands = submitForTenSeconds(new ScriptedHosts("multi-paxos", counts, 1));
+    assertThat(counts.allocatedBytes() / commands).isBetween(1_000L, 35_000L);
   }
 
   private long submitForTenSeconds(ScriptedHosts hosts) {
@@ -132,8 +142,15 @@ class CostInHostsTest {
     private long messages;
     private long records;
     private long syncs;
+    private long allocatedBefore;
+
+    long allocatedBytes() {
+      return ManagementFactory.getPlatformMXBean(ThreadMXBean.class)
+          .getCurrentThreadAllocatedBytes() - allocatedBefore;
+    }
 
     void clear() {
+      allocatedBefore += allocatedBytes();
       ofGroup.clear();
       messages = 0;
       records = 0;
