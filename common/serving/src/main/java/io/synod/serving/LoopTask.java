@@ -13,6 +13,11 @@ public interface LoopTask {
   /** Called instead of {@link #run} if the loop has ended. On any thread. */
   default void abandoned() {}
 
+  /** Whether a sleeping loop must wake for it. Asked once it is posted, on the same thread. */
+  default boolean isUrgent() {
+    return true;
+  }
+
   /** The bytes that count for the limit of the queue; the same at every call. */
   default int weight() {
     return 0;

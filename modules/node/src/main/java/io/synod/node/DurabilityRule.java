@@ -6,6 +6,7 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
@@ -52,6 +53,9 @@ public final class DurabilityRule implements Effects {
 
   /** A message, or a callback without a receiver, that leaves after so many records. */
   private record Waiting(long after, NodeId to, Object what) {}
+
+  /** What on the event loop waits for a force. */
+  private enum Awaited { NOT, BY_OWN_VOTE, BY_MORE }
 
   /** The disk and the network of a node. */
   public interface Output {
@@ -197,8 +201,10 @@ public final class DurabilityRule implements Effects {
       output.append(records.get(i));
     }
     records.clear();
+    boolean proposed = false;
     if (!messages.isEmpty()) {
       for (int i = 0; i < messages.size(); i++) {
+        proposed |= messages.get(i) instanceof RegisterMessage.Accept;
         leave(receivers.get(i), messages.get(i));
       }
       receivers.clear();
@@ -210,8 +216,17 @@ public final class DurabilityRule implements Effects {
     if (durable && (appended || unannounced)) {
       Optional<Runnable> prepared = prepareWaiting();
       announced = waiting.isEmpty() ? announced : persisted;
-      output.force(new Sync(persisted, prepared.orElse(() -> {}), !waiting.isEmpty()));
+      output.force(new Sync(persisted, prepared.orElse(() -> {}), awaited(appended && proposed)));
     }
+  }
+
+  private Awaited awaited(boolean proposed) {
+    if (waiting.isEmpty()) {
+      return Awaited.NOT;
+    }
+    return proposed && waiting.size() == 1 && self.equals(waiting.peek().to)
+        && waiting.peek().what instanceof RegisterMessage.Accepted
+        ? Awaited.BY_OWN_VOTE : Awaited.BY_MORE;
   }
 
   /** A lease on leadership would end while its renewal waits behind a large value. */
@@ -265,12 +280,12 @@ public final class DurabilityRule implements Effects {
   public final class Sync {
     private final long records;
     private final Runnable prepared;
-    private final boolean more;
+    private final Awaited awaited;
 
-    private Sync(long records, Runnable prepared, boolean more) {
+    private Sync(long records, Runnable prepared, Awaited awaited) {
       this.records = records;
       this.prepared = prepared;
-      this.more = more;
+      this.awaited = awaited;
     }
 
     /** How many records are on disk after this force, since the start of the node. */
@@ -284,7 +299,12 @@ public final class DurabilityRule implements Effects {
      */
     public boolean onDisk() {
       prepared.run();
-      return more;
+      return awaited != Awaited.NOT;
+    }
+
+    /** Whether only the leader's vote waits, for values that went to peers in the same turn. */
+    public boolean isForOwnVote() {
+      return awaited == Awaited.BY_OWN_VOTE;
     }
 
     /** Lets everything leave that waited for these records, with the next end of a turn. */

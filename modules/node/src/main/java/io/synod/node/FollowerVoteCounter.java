@@ -9,6 +9,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,6 +28,7 @@ public final class FollowerVoteCounter {
   private Ballot ballot = Ballot.BOTTOM;
   private QuorumSystem system;
   private int own;
+  private boolean needsPeers;
   /** In the order of the quorum system. */
   private long[] votedUpTo = {};
 
@@ -57,10 +59,20 @@ public final class FollowerVoteCounter {
     }
   }
 
+  /** Whether its acceptor votes in a ballot in which that alone chooses nothing. */
+  boolean needsPeers() {
+    Phase1c phase1c = stored.get().orElse(null);
+    if (phase1c != null && !ballot.equals(phase1c.ballot())) {
+      begin(phase1c);
+    }
+    return needsPeers;
+  }
+
   private void begin(Phase1c phase1c) {
     ballot = phase1c.ballot();
     system = quorums.apply(phase1c.configuration());
     own = system.acceptors().indexOf(self);
+    needsPeers = own < 0 || !system.isWriteQuorum(Set.of(self));
     votedUpTo = new long[system.acceptors().size()];
   }
 

@@ -363,6 +363,11 @@ public final class NodeCore implements MessageHandler {
     replication.serveConsumers();
   }
 
+  /** Whether this node's own vote is known to be no write quorum in its present ballot. */
+  public boolean needsVotesOfPeers() {
+    return register.needsVotesOfPeers();
+  }
+
   /** Accepts commands and reads. */
   public ReplicatedStateMachine machine() {
     return replication.replica();

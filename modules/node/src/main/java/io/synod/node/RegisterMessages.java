@@ -92,6 +92,10 @@ final class RegisterMessages {
     }
   }
 
+  boolean needsVotesOfPeers() {
+    return votes.needsPeers();
+  }
+
   /** A peer has reported how much of the log it has. */
   void onProgress() {
     durablePrefix.onProgress();

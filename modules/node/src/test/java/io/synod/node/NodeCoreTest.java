@@ -49,7 +49,6 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-
 /** A whole node of real layers, without threads. */
 class NodeCoreTest {
   private static final Incarnation OLD = new Incarnation(5);
@@ -105,6 +104,12 @@ class NodeCoreTest {
     assertThat(core.report().status().leading()).isTrue();
     assertThat(core.report().status().voting()).isTrue();
     assertThat(core.report().status().epoch()).isEqualTo(1);
+  }
+
+  /** Its vote would wait for a turn that no peer causes. */
+  @Test
+  void aNodeThatIsAWriteQuorumNeedsNoVotesOfPeers() {
+    assertThat(alone().needsVotesOfPeers()).isFalse();
   }
 
   @Test

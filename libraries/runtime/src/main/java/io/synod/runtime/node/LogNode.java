@@ -148,6 +148,7 @@ final class LogNode implements NodeKind<Node> {
         limits -> FrameLimit.validationError(config, limits),
         concerns -> addWarnings(concerns, hidden), composer.hostsLevel()));
     output().connect(passives, core.peers()::sendsTo, measurements);
+    output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
     notifier = new NodeNotifier(layers.configurations(), core, threads.callbacks(), threads.loop());

@@ -15,7 +15,9 @@ import io.synod.serving.LoopTask;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -38,6 +40,8 @@ public final class ProcessOutput implements DurabilityRule.Output {
   private PassiveAcceptorThreads passives;
   private Predicate<NodeId> sendsTo = id -> true;
   private BiConsumer<NodeId, Message> heartbeats = (to, message) -> {};
+  private BooleanSupplier needsVotesOfPeers = () -> false;
+  private LongSupplier turns = () -> 0;
   private long checkpoint = NONE;
   /** Written by the journal's thread. */
   private volatile long forced;
@@ -74,6 +78,17 @@ public final class ProcessOutput implements DurabilityRule.Output {
     passives = threads;
     sendsTo = receivers;
     measurements = observers;
+  }
+
+  /**
+   * Lets the leader's own vote wait for the next turn if it is the first, and is no quorum. The
+   * vote of a peer causes that turn anyway.
+   *
+   * @param turn the number of the loop's last turn; called on any thread
+   */
+  public void delayOwnVotesWhile(BooleanSupplier needsPeers, LongSupplier turn) {
+    needsVotesOfPeers = needsPeers;
+    turns = turn;
   }
 
   /** Sets who sees the heartbeats that leave. */
@@ -180,10 +195,19 @@ public final class ProcessOutput implements DurabilityRule.Output {
   private final class Force implements Journal.SyncListener, LoopTask {
     private final DurabilityRule.Sync sync;
     private final Runnable measured = measurements.forcing();
+    /** While this is the loop's last turn, no peer has voted. */
+    private final long proposedIn;
     private StorageException failure;
 
     Force(DurabilityRule.Sync sync) {
       this.sync = sync;
+      this.proposedIn =
+          sync.isForOwnVote() && needsVotesOfPeers.getAsBoolean() ? turns.getAsLong() : NONE;
+    }
+
+    @Override
+    public boolean isUrgent() {
+      return failure != null || turns.getAsLong() != proposedIn;
     }
 
     @Override

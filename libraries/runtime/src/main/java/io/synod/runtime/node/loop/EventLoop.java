@@ -120,7 +120,9 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   @Override
   public void post(LoopTask task) {
     queue.offer(task);
-    wake();
+    if (task.isUrgent() || ended) {
+      wake();
+    }
   }
 
   @Override

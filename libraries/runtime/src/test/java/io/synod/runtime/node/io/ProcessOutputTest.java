@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
@@ -14,6 +15,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Value;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.node.DurabilityRule;
@@ -24,7 +26,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProcessOutputTest {
   private static final Configuration ALONE =
@@ -78,6 +84,27 @@ class ProcessOutputTest {
     effects.sendAfterSync(PEER, message(3));
     endTurn();
     assertThat(trace).as("all is forced").endsWith("send n2 3", "flush");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, 0, false", "false, 0, 0, true", "true, 1, 0, true", "true, 0, 1, true"})
+  void theLeadersVoteWakesTheLoopUnlessThatOfAPeerMustFollow(
+      boolean needsPeers, int laterTurns, int otherMessages, boolean wakes) throws Exception {
+    AtomicLong turn = new AtomicLong(7);
+    output.delayOwnVotesWhile(() -> needsPeers, turn::get);
+    Ballot ballot = new Ballot(1, SELF, 0);
+    List<Value> values = List.of(Value.SKIP);
+    effects.sendNow(
+        PEER, new RegisterMessage.Accept(ballot, InstanceId.FIRST, values, InstanceId.NONE));
+    effects.persist(new DurableRecord.Voted(ballot, InstanceId.FIRST, values));
+    effects.sendAfterSync(
+        SELF, new RegisterMessage.Accepted(ballot, new Incarnation(1), InstanceId.FIRST));
+    IntStream.range(0, otherMessages).forEach(i -> effects.sendAfterSync(PEER, message(1)));
+    endTurn();
+    turn.addAndGet(laterTurns);
+    journal.answerOldest();
+
+    assertThat(posted).extracting(LoopTask::isUrgent).containsExactly(wakes);
   }
 
   /** Otherwise an idle node would send no messages. */

@@ -30,8 +30,8 @@ public final class TracingTransport implements Transport {
 
   @Override
   public void send(NodeId to, Message message) {
-    trace.add("send " + to + " "
-        + ((StoreCheckMessage.AnnounceStore) message).incarnation().number());
+    trace.add("send " + to + " " + (message instanceof StoreCheckMessage.AnnounceStore numbered
+        ? numbered.incarnation().number() : message));
   }
 
   @Override
