@@ -303,6 +303,15 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
     return heldBy(members.get(0));
   }
 
+  /** That failure with the logs. The summary of CI shows only the first lines of a message. */
+  public synchronized AssertionError explain(Throwable failure) {
+    List<String> lastWords = launched.stream().filter(server -> !server.isAlive())
+        .map(server -> server.err().lines().reduce("", (before, last) -> last)).toList();
+    return new AssertionError("servers that have ended: " + lastWords + "\n" + failure
+        + launched.stream().map(server -> "\n\n" + server.err()).collect(Collectors.joining()),
+        failure);
+  }
+
   /** Ends all nodes, and fails if a thread of any of their processes has died of an exception. */
   @Override
   public synchronized void close() {

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -34,6 +36,10 @@ class FullDiskTest {
   @TempDir
   private Path directory;
   private Cluster cluster;
+  @RegisterExtension
+  final TestExecutionExceptionHandler logs = (test, failure) -> {
+    throw cluster.explain(failure);
+  };
 
   @BeforeEach
   void mount(TestInfo test) throws Exception {
