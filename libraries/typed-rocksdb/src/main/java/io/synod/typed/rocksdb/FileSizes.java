@@ -12,6 +12,8 @@ record FileSizes(long file) {
   private static final long LARGEST = 64L << 20;
   private static final long SMALLEST = 128L << 10;
   private static final int FILES_ON_DISK = 512;
+  /** The sweeper looks every second, but may be late, and commands take room meanwhile too. */
+  private static final int UNWATCHED_SECONDS = 4;
 
   /** For a file system of so many bytes; 0 if that is unknown. */
   static FileSizes onDisk(long total) {
@@ -32,11 +34,11 @@ record FileSizes(long file) {
   }
 
   /**
-   * The bytes that compactions may read in a second. Only a tiny disk is faster, and would be full
-   * of replaced files before anybody has looked.
+   * The bytes that compactions may read in a second. A snapshot keeps the files that they replace,
+   * so they use up the room at this rate until the {@link Sweeper} looks again and stops them.
    */
-  long compactionRate() {
-    return FILES_ON_DISK / 4 * file;
+  long compactionRate(long roomBytes) {
+    return Math.max(file, Math.min(FILES_ON_DISK * file, roomBytes) / UNWATCHED_SECONDS);
   }
 
   /** The files of one step of the {@link Sweeper}. */

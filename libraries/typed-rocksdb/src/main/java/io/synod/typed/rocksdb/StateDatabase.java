@@ -71,6 +71,7 @@ final class StateDatabase implements SortedBytes {
   private final ReadWriteLock use = new ReentrantReadWriteLock();
   private final FileSizes sizes;
   private final CompactRangeOptions toLastLevel;
+  private final RateLimiter pace;
   private final AtomicInteger views = new AtomicInteger();
   /** For the thread of the {@link Sweeper}. */
   private boolean compactsByItself = true;
@@ -97,6 +98,9 @@ final class StateDatabase implements SortedBytes {
           .setExclusiveManualCompaction(false).setBottommostLevelCompaction(
               CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
       toLastLevel.setCanceled(false); // only a flag that exists before a compaction can end it
+      pace = own(new RateLimiter(sizes.compactionRate(directory.toFile().getUsableSpace() / 2),
+          RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS,
+          RateLimiterMode.READS_ONLY));
       withoutLog = own(new WriteOptions().setDisableWAL(true));
       rocks = own(RocksDB.open(options(), directory.toString()));
       opened = true;
@@ -125,9 +129,7 @@ final class StateDatabase implements SortedBytes {
         .setNumLevels(TableFile.LAST_LEVEL + 1)
         .setTargetFileSizeBase(sizes.file()).setMaxBytesForLevelBase(sizes.firstLevel())
         .setMaxCompactionBytes(sizes.compaction())
-        .setRateLimiter(own(new RateLimiter(sizes.compactionRate(),
-            RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS,
-            RateLimiterMode.READS_ONLY))).setDelayedWriteRate(SLOWED_WRITE_RATE)
+        .setRateLimiter(pace).setDelayedWriteRate(SLOWED_WRITE_RATE)
         .setMemtablePrefixBloomSizeRatio(budget.databases() <= LARGE_FILTERS ? 0.02 : 0.002)
         .setMemtableWholeKeyFiltering(true).setArenaBlockSize(ARENA_BYTES)
         .setLevel0FileNumCompactionTrigger(FileSizes.FILES_IN_LEVEL_0)
@@ -321,8 +323,8 @@ final class StateDatabase implements SortedBytes {
         .orElse(TableFile.LAST_LEVEL);
   }
 
-  /** Switches the automatic compactions on or off. */
-  void compactByItself(boolean on) throws IOException {
+  /** Switches the automatic compactions on or off, and slows them down to fit that room. */
+  void compactByItself(boolean on, long roomBytes) throws IOException {
     if (on != compactsByItself) {
       whileOpen(() -> {
         rocks.setOptions(rocks.getDefaultColumnFamily(),
@@ -331,6 +333,15 @@ final class StateDatabase implements SortedBytes {
       });
       compactsByItself = on;
     }
+    whileOpen(() -> {
+      pace.setBytesPerSecond(sizes.compactionRate(on ? roomBytes : Long.MAX_VALUE));
+      return null;
+    });
+  }
+
+  /** The bytes that RocksDB may rewrite in a second without being asked. */
+  long ownCompactionRate() {
+    return compactsByItself ? pace.getBytesPerSecond() : 0;
   }
 
   void deleteRange(byte[] from, byte[] to) {

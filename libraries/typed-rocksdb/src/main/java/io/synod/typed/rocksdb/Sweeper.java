@@ -77,9 +77,11 @@ final class Sweeper {
     List<TableFile> files = database.files();
     Optional<Backlog.Piece> piece =
         new Backlog(files, database.baseLevel(), sizes).nextPiece(roomBytes);
-    database.compactByItself(!diskIsFull && piece.isEmpty());
-    if ((piece.isPresent() || roomBytes < AMPLE_STEPS * sizes.roomForStep())
-        && database.isCompacting()) {
+    boolean tight = roomBytes < AMPLE_STEPS * sizes.roomForStep();
+    // Nobody watches RocksDB while a step blocks this thread, and the step counts on its room.
+    boolean needsRoom = piece.isPresent() || tight && cursor.isPresent() && !database.hasViews();
+    database.compactByItself(!diskIsFull && !needsRoom, roomBytes);
+    if ((piece.isPresent() || tight) && database.isCompacting()) {
       return true; // that takes room, too, and may have to be RocksDB's last compaction
     } else if (piece.isPresent()) {
       boolean fits = piece.get().bytes() <= roomBytes;
