@@ -5,20 +5,22 @@ import io.synod.api.model.NodeId;
 import io.synod.api.transport.NameClash;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Gives each name to one process. Messages show only the name of their sender, so a second process
  * with that name could speak for the first. A process holds its name while it has a connection with
- * this one. The one that answers at the peer's address is always let in. Any thread.
+ * this one. The one that answers at the peer's address is always let in. At a new address,
+ * which may be a mistake, it keeps others out only after it has called. Any thread.
  */
 public final class NameHolders {
   /** A peer that has restarted may call before the end of its old connection is noticed. */
@@ -34,6 +36,8 @@ public final class NameHolders {
   private final Map<String, Line> inbound = new HashMap<>();
   private final Map<String, Line> outbound = new HashMap<>();
   private final Map<Peer, Refused> refused = new LinkedHashMap<>();
+  /** The names with a new address, from which no process has called yet. */
+  private final Set<String> moving = new HashSet<>();
 
   /** Earlier releases have the run 0, and differ only by their stores. */
   private record Peer(String name, long store, long run) {
@@ -79,24 +83,39 @@ public final class NameHolders {
         answer.clusterId().orElse(ClusterId.NONE), isOpen));
   }
 
+  /** That peer is called at another address from now on. */
+  public synchronized void moved(NodeId peer) {
+    outbound.remove(peer.name());
+    moving.add(peer.name());
+  }
+
+  private Optional<Peer> holder(Map<String, Line> lines, String name) {
+    return Optional.ofNullable(lines.get(name))
+        .filter(line -> line.isOpen().getAsBoolean() && !line.cluster().contradicts(cluster.get()))
+        .map(Line::peer);
+  }
+
   private void put(Map<String, Line> lines, Line line) {
     lines.values().removeIf(old -> !old.isOpen().getAsBoolean());
-    lines.put(line.peer().name(), line);
+    String name = line.peer().name();
+    lines.put(name, line);
     refused.remove(line.peer());
+    if (holder(inbound, name).isPresent() && holder(inbound, name).equals(holder(outbound, name))) {
+      moving.remove(name);
+    }
   }
 
   /** One that ran beside the holder stays refused: it would take the name at the next restart. */
   synchronized Optional<String> refusal(Handshake.Hello hello) {
     Peer caller = Peer.of(hello);
-    List<Peer> holders = Stream.of(inbound.get(hello.id()), outbound.get(hello.id()))
-        .filter(line -> line != null && line.isOpen().getAsBoolean()
-            && !line.cluster().contradicts(cluster.get()))
-        .map(Line::peer).toList();
+    Optional<Peer> calling = holder(inbound, hello.id());
+    Optional<Peer> answering = holder(outbound, hello.id());
+    boolean isFree = calling.isEmpty() && (answering.isEmpty() || moving.contains(hello.id()));
     long now = nanos.getAsLong();
     Refused before = Objects.requireNonNullElse(refused.remove(caller), new Refused(0, now, now));
     boolean ranBesideHolder =
         caller.run() != 0 && before.lastNanos() - before.firstNanos() > lingering.toNanos();
-    if (holders.contains(caller) || holders.isEmpty() && !ranBesideHolder) {
+    if (List.of(calling, answering).contains(Optional.of(caller)) || isFree && !ranBesideHolder) {
       return Optional.empty();
     }
     refused.put(caller, new Refused(before.calls() + 1, before.firstNanos(), now));

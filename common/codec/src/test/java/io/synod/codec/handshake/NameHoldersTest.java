@@ -65,8 +65,32 @@ class NameHoldersTest {
   @Test
   void theProcessAtTheAddressOfThePeerAlwaysGetsIn() {
     insist(2, 8);
-    names.reached(new Handshake.Answer(1, 5, 1 << 20, "n2", "", Optional.of(OWN), 2), () -> true);
+    reach(2);
     assertThat(admits(2)).isTrue();
+  }
+
+  private void reach(long run) {
+    names.reached(new Handshake.Answer(1, 5, 1 << 20, "n2", "", Optional.of(OWN), run), () -> true);
+  }
+
+  @Test
+  void aProcessAtTheUsualAddressKeepsOthersOutWithoutCalling() {
+    open = false;
+    reach(1);
+    assertThat(admits(2)).isFalse();
+  }
+
+  @Test
+  void aProcessAtANewAddressKeepsOthersOutOnlyAfterItHasCalled() {
+    names.moved(N2);
+    reach(2);
+    open = false;
+    assertThat(admits(1)).isTrue();
+
+    open = true;
+    names.calledBy(hello(2, OWN), () -> open);
+    open = false;
+    assertThat(admits(1)).isFalse();
   }
 
   @Test

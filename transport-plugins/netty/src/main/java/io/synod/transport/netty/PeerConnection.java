@@ -177,6 +177,9 @@ final class PeerConnection {
   void moved(PeerAddress to) {
     if (!to.equals(address)) {
       address = to;
+      if (!listener.isSide()) {
+        listener.names().moved(peer);
+      }
       welcomedAt = OptionalLong.empty();
       backoff.reset();
       if (channel != null) {

@@ -82,9 +82,9 @@ class NettyTransportTest extends FramedTransportContract {
     PeerAddress address = new PeerAddress("127.0.0.1", FreePorts.one());
     try (TransportNode standIn = node("c", "n2", address, settings())) {
       standIn.knows(n1());
-      n2().reaches(n1(), 1);
       n1().knows(standIn);
       n1().reaches(standIn, 1);
+      n2().reaches(n1(), 1);
     }
     sendUntilWarned(n2().id());
     assertThat(n1().down()).isEmpty();

@@ -56,6 +56,12 @@ public final class SimulatedTransport implements PeerNetwork {
 
   @Override
   public void reach(Map<NodeId, PeerAddress> known) {
+    known.forEach((peer, address) -> {
+      if (!addresses.getOrDefault(peer, address).equals(address)) {
+        outbound.remove(peer);
+        admission.names().moved(peer);
+      }
+    });
     addresses = new HashMap<>(known);
     admission.known(known.keySet().stream().map(NodeId::name).collect(Collectors.toSet()));
   }
