@@ -73,6 +73,11 @@ public abstract class ForwardingTransport implements Transport {
   }
 
   @Override
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return inner.nameClash(peer);
+  }
+
+  @Override
   public PeerAddress listening() {
     return inner.listening();
   }

@@ -2,10 +2,7 @@ package io.synod.api.transport;
 
 import io.synod.api.model.NodeId;
 
-/**
- * Two processes call under one name. A transport reports that as an {@link
- * Transport#incompatibility}, in texts that nodes and hosts recognize.
- */
+/** Two processes call under one name. See {@link Transport#nameClash}. */
 public enum NameClash {
   /** The peer refuses this process. */
   OWN_NAME(" is connected to another process named ", ", and refuses this one. Give this one its"
@@ -27,6 +24,12 @@ public enum NameClash {
     return listener + fact + name + remedy + " (see 'One name twice' in docs/repair.md)";
   }
 
+  /** The same as that node sees it, if the transport reports this for that peer. */
+  public String seenBy(NodeId self, NodeId peer) {
+    return this == OWN_NAME ? text(peer, self.name()) : text(self, peer.name());
+  }
+
+  /** Whether that refusal of a handshake, or that status, has the {@link #text}. */
   public boolean isIn(String text) {
     return text.contains(fact);
   }

@@ -190,6 +190,11 @@ public interface Transport extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether a second process uses the name of this node or of that peer. Must not block. */
+  default Optional<NameClash> nameClash(NodeId peer) {
+    return Optional.empty();
+  }
+
   /** The address where this transport listens, with the real port if 0 was requested. */
   PeerAddress listening();
 

@@ -10,6 +10,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
@@ -77,8 +78,8 @@ public record HostContext(
       return Optional.empty();
     }
 
-    /** As {@code Transport.incompatibility}. */
-    default Optional<String> incompatibility(NodeId host) {
+    /** As {@code Transport.nameClash}. */
+    default Optional<NameClash> nameClash(NodeId host) {
       return Optional.empty();
     }
 

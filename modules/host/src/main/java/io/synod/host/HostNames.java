@@ -87,16 +87,19 @@ final class HostNames {
     refusal =
         refusal.filter(last -> !hasJoined && !(liveness.of(last.by()) instanceof Liveness.Up));
     for (NodeId peer : liveness.hosts().keySet()) {
-      String why = context.environment().incompatibility(peer).orElse("");
-      if (NameClash.PEERS_NAME.isIn(why) || hasRival(peer, now)) {
-        found.add(NameClash.PEERS_NAME.text(context.self(), peer.name()));
-      } else if (NameClash.OWN_NAME.isIn(why) && !hasJoined) {
+      Optional<NameClash> clash = hasRival(peer, now)
+          ? Optional.of(NameClash.PEERS_NAME) : context.environment().nameClash(peer);
+      if (clash.isEmpty()) {
+        continue;
+      }
+      String why = clash.get().seenBy(context.self(), peer);
+      if (clash.get() == NameClash.PEERS_NAME || hasJoined) {
+        found.add(why);
+      } else {
         refusal = Optional.of(new Refusal(peer, why, refusal.map(Refusal::since).orElse(now)));
         if (now - refusal.get().since() >= patience) {
           throw new HostStoppedException(why, null);
         }
-      } else if (NameClash.OWN_NAME.isIn(why)) {
-        found.add(why);
       }
     }
     found.stream().filter(text -> !warnings.contains(text)).forEach(context.log()::warn);

@@ -128,8 +128,13 @@ public final class Handshake {
       }
       return clusterId.filter(callers::contradicts)
           .map(its -> otherCluster(listener, its, caller.name(), callers))
-          .or(() -> Optional.of(NameClash.OWN_NAME.text(listener, caller.name()))
-              .filter(any -> id.equals(listener.name()) && NameClash.OWN_NAME.isIn(refusal)));
+          .or(() -> nameClash(listener).map(clash -> clash.text(listener, caller.name())));
+    }
+
+    /** Decodes the refusal, which is a text in the frames of all releases. */
+    public Optional<NameClash> nameClash(NodeId listener) {
+      return Optional.of(NameClash.OWN_NAME)
+          .filter(clash -> id.equals(listener.name()) && clash.isIn(refusal));
     }
 
     /** With its length in front. */

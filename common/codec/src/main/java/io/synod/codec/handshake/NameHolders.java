@@ -126,10 +126,15 @@ public final class NameHolders {
   }
 
   /** Present while a second process calls under the name of that peer. */
-  public synchronized Optional<String> warning(NodeId peer) {
+  public synchronized Optional<NameClash> clash(NodeId peer) {
     boolean calls = refused.entrySet().stream().anyMatch(each ->
         each.getKey().name().equals(peer.name()) && each.getValue().insists()
             && nanos.getAsLong() - each.getValue().lastNanos() < WARNING_NANOS);
-    return calls ? Optional.of(NameClash.PEERS_NAME.text(self, peer.name())) : Optional.empty();
+    return calls ? Optional.of(NameClash.PEERS_NAME) : Optional.empty();
+  }
+
+  /** The same for the operator. */
+  public Optional<String> warning(NodeId peer) {
+    return clash(peer).map(clash -> clash.text(self, peer.name()));
   }
 }

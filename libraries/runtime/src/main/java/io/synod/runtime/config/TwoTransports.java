@@ -3,6 +3,7 @@ package io.synod.runtime.config;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.ClientReceiver;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
@@ -75,6 +76,11 @@ record TwoTransports(Transport first, Transport second) implements Transport {
   @Override
   public Optional<String> incompatibility(NodeId peer) {
     return first.incompatibility(peer).filter(why -> second.incompatibility(peer).isPresent());
+  }
+
+  @Override
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return first.nameClash(peer).filter(clash -> second.incompatibility(peer).isPresent());
   }
 
   @Override

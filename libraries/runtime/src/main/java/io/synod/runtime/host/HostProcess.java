@@ -15,6 +15,7 @@ import io.synod.api.node.ProcessCounts;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
@@ -226,8 +227,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
-  public Optional<String> incompatibility(NodeId peer) {
-    return transport.incompatibility(peer);
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return transport.nameClash(peer);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.Settings;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.peers.timing.Periods;
 import java.time.Duration;
@@ -46,6 +47,11 @@ public interface PeerNetwork {
 
   /** Why the release, the transport or the TLS of a peer does not fit. */
   default Optional<String> incompatibility(NodeId id) {
+    return Optional.empty();
+  }
+
+  /** As {@code Transport.nameClash}. */
+  default Optional<NameClash> nameClash(NodeId peer) {
     return Optional.empty();
   }
 

@@ -12,12 +12,14 @@ import java.util.TreeMap;
 
 /** What the transport knows of two processes with one name, be it that of this node or a peer. */
 final class Namesakes {
+  private final NodeId self;
   private final ConfigurationSource configurations;
   private final PeerNetwork network;
   /** Each lasts until that peer speaks: the transport forgets it while it tries another address. */
   private final SortedMap<NodeId, String> refusals = new TreeMap<>();
 
-  Namesakes(ConfigurationSource configurations, PeerNetwork network) {
+  Namesakes(NodeId self, ConfigurationSource configurations, PeerNetwork network) {
+    this.self = self;
     this.configurations = configurations;
     this.network = network;
   }
@@ -30,14 +32,14 @@ final class Namesakes {
   SortedMap<NodeId, String> refusals() {
     List<NodeId> members = configurations.activeConfiguration().ids();
     refusals.keySet().retainAll(members);
-    members.forEach(id -> network.incompatibility(id).filter(NameClash.OWN_NAME::isIn)
-        .ifPresent(why -> refusals.put(id, why)));
+    members.forEach(id -> network.nameClash(id).filter(NameClash.OWN_NAME::equals)
+        .ifPresent(clash -> refusals.put(id, clash.seenBy(self, id))));
     return Collections.unmodifiableSortedMap(refusals);
   }
 
   Optional<String> warning() {
     return configurations.activeConfiguration().ids().stream()
-        .flatMap(id -> network.incompatibility(id).stream())
-        .filter(why -> NameClash.PEERS_NAME.isIn(why) || NameClash.OWN_NAME.isIn(why)).findFirst();
+        .flatMap(id -> network.nameClash(id).map(clash -> clash.seenBy(self, id)).stream())
+        .findFirst();
   }
 }

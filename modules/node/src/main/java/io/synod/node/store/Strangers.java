@@ -56,7 +56,7 @@ public final class Strangers {
       Function<Configuration, QuorumSystem> quorums, PeerNetwork network,
       Consumer<StoreEvent> events) {
     this.second = new SecondCluster(context, configurations, network);
-    this.namesakes = new Namesakes(configurations, network);
+    this.namesakes = new Namesakes(context.self(), configurations, network);
     this.context = context;
     this.configurations = configurations;
     this.quorums = quorums;

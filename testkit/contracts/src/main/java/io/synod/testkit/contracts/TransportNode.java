@@ -8,6 +8,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
@@ -167,6 +169,13 @@ public final class TransportNode implements AutoCloseable {
   /** The peers that the transport has reported as down. */
   public Set<NodeId> down() {
     return Set.copyOf(down);
+  }
+
+  /** What the transport knows of a second process with this node's name, or that peer's. */
+  public Optional<NameClash> nameClash(NodeId peer) {
+    AtomicReference<Optional<NameClash>> clash = new AtomicReference<>();
+    busyWith(() -> clash.set(transport.nameClash(peer)));
+    return clash.get();
   }
 
   /** Sends messages with this mark until one arrives, then removes all messages with this mark. */

@@ -3,6 +3,7 @@ package io.synod.testkit.decorator;
 import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
@@ -35,8 +36,8 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   }
 
   @Override
-  public Optional<String> incompatibility(NodeId peer) {
-    return inner.incompatibility(peer);
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return inner.nameClash(peer);
   }
 
   @Override

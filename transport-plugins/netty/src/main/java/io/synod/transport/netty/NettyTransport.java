@@ -15,6 +15,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.MessageCodec;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
@@ -316,6 +317,12 @@ final class NettyTransport implements Transport {
     return Optional.ofNullable(inboundConnections).flatMap(all -> all.incompatibility(peer))
         .or(() -> Optional.ofNullable(outboxes.get(peer)).flatMap(to -> to.line().mismatch()))
         .or(() -> names.warning(peer));
+  }
+
+  @Override
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return Optional.ofNullable(outboxes.get(peer)).flatMap(to -> to.line().nameClash())
+        .or(() -> names.clash(peer));
   }
 
   @Override

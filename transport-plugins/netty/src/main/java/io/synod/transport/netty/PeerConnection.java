@@ -8,6 +8,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.MessageCodec.MalformedException;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Handshake;
 import io.synod.codec.handshake.NameHolders;
@@ -81,6 +82,7 @@ final class PeerConnection {
   private volatile boolean takes = true;
   private volatile int maxFrame;
   private volatile Optional<String> mismatch = Optional.empty();
+  private volatile Optional<NameClash> nameClash = Optional.empty();
   private State state = State.IDLE;
   private Channel channel;
   private boolean isPlain;
@@ -123,6 +125,11 @@ final class PeerConnection {
   /** Why the last attempt failed, if transports, TLS or clusters do not fit; any thread. */
   Optional<String> mismatch() {
     return mismatch;
+  }
+
+  /** Present if the peer has refused the last attempt for this node's name; any thread. */
+  Optional<NameClash> nameClash() {
+    return nameClash;
   }
 
   /** Bytes queued and not yet with the operating system; any thread. */
@@ -263,6 +270,7 @@ final class PeerConnection {
     private final Optional<String> tlsFailure;
     /** The reason for an attempt without TLS if this one ends now; empty if none may follow. */
     private Optional<String> fallback;
+    private Optional<NameClash> clash = Optional.empty();
     private Optional<String> otherCluster = Optional.empty();
 
     Call(PeerAddress called, Optional<String> tlsFailure) {
@@ -275,6 +283,7 @@ final class PeerConnection {
     void connected(Channel made, Throwable failure) {
       if (failure != null) {
         mismatch = Optional.empty();
+        nameClash = Optional.empty();
         unreachable(called, failure);
         pause();
         if (welcomedAt.isPresent() && called.equals(address) && NettyConnector.isRefusal(failure)) {
@@ -289,6 +298,7 @@ final class PeerConnection {
 
     @Override
     public void answered(Handshake.Answer answer) {
+      clash = answer.nameClash(peer);
       otherCluster = answer.mismatch(peer, endpoint.self(), listener.cluster());
       fallback = Optional.empty();
     }
@@ -309,6 +319,7 @@ final class PeerConnection {
       maxFrame = Math.min(connector.limits().maxFrame(), answer.maxFrame());
       state = State.CONNECTED;
       mismatch = otherCluster;
+      nameClash = clash;
       if (!listener.isSide()) {
         listener.names().reached(answer, channel::isActive);
       }
@@ -344,6 +355,7 @@ final class PeerConnection {
       mismatch = Optional.of(reason).filter(Mismatch::explains)
           .map(why -> endpoint.self() + " cannot connect to " + peer + ": " + why)
           .or(() -> otherCluster);
+      nameClash = clash;
       if (!reason.contains(Handshake.NO_MEMBER) || isAwayForLong()) {
         log.warn("line", peer, "closes the connection to " + peer + " at " + called + ": "
             + reason);

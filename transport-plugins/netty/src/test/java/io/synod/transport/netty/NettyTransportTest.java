@@ -8,6 +8,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.testkit.cluster.FreePorts;
@@ -15,6 +16,7 @@ import io.synod.testkit.contracts.FramedTransportContract;
 import io.synod.testkit.contracts.TransportNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -88,6 +90,21 @@ class NettyTransportTest extends FramedTransportContract {
     }
     sendUntilWarned(n2().id());
     assertThat(n1().down()).isEmpty();
+  }
+
+  @Test
+  void bothSidesReportASecondProcessWithOneName() throws Exception {
+    n2().reaches(n1(), 1);
+    PeerAddress address = new PeerAddress("127.0.0.1", FreePorts.one());
+    try (TransportNode second = node("c", "n2", address, settings())) {
+      second.knows(n1());
+      Awaitility.await().until(() -> {
+        second.send(n1().id(), new ReadIndex(1));
+        return n1().nameClash(n2().id()).equals(Optional.of(NameClash.PEERS_NAME));
+      });
+      assertThat(second.nameClash(n1().id())).contains(NameClash.OWN_NAME);
+      assertThat(n2().nameClash(n1().id())).isEmpty();
+    }
   }
 
   private void sendUntilWarned(NodeId peer) {

@@ -4,6 +4,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.Slot;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
@@ -101,6 +102,11 @@ public final class TransportNetwork implements PeerNetwork {
   @Override
   public Optional<String> incompatibility(NodeId id) {
     return transport.incompatibility(id);
+  }
+
+  @Override
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return transport.nameClash(peer);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.HostCore;
@@ -225,8 +226,8 @@ final class RunningHost implements HostContext.Environment {
   }
 
   @Override
-  public Optional<String> incompatibility(NodeId peer) {
-    return transport.incompatibility(peer);
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return transport.nameClash(peer);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Admission;
 import io.synod.codec.handshake.Handshake;
@@ -34,6 +35,7 @@ public final class SimulatedTransport implements PeerNetwork {
   private final Map<NodeId, SimulatedTransport> outbound = new HashMap<>();
   private final Map<NodeId, SimulatedTransport> inbound = new HashMap<>();
   private final Map<NodeId, String> mismatches = new HashMap<>();
+  private final Map<NodeId, NameClash> clashes = new HashMap<>();
   private Map<NodeId, PeerAddress> addresses = Map.of();
   private boolean closed;
 
@@ -86,6 +88,11 @@ public final class SimulatedTransport implements PeerNetwork {
     return Optional.ofNullable(mismatches.get(peer)).or(() -> admission.names().warning(peer));
   }
 
+  @Override
+  public Optional<NameClash> nameClash(NodeId peer) {
+    return Optional.ofNullable(clashes.get(peer)).or(() -> admission.names().clash(peer));
+  }
+
   /** Returns false if the message has not entered a link of the sender's own cluster. */
   public boolean send(NodeId to, Message message, boolean ahead) {
     SimulatedTransport listener = network.addresses().listenerAt(addresses.get(to));
@@ -117,6 +124,7 @@ public final class SimulatedTransport implements PeerNetwork {
     Handshake.Answer answer = Handshake.Answer.read(content(listener.answer(hello.frame())));
     mismatches.compute(
         peer, (id, before) -> answer.mismatch(peer, endpoint.self(), shownId()).orElse(null));
+    clashes.compute(peer, (id, before) -> answer.nameClash(peer).orElse(null));
     boolean accepted = answer.refusal().isEmpty() && answer.unlessFrom(peer).isEmpty();
     if (accepted) {
       outbound.put(peer, listener);
