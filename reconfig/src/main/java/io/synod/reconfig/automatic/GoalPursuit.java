@@ -32,6 +32,7 @@ final class GoalPursuit {
   private final FailureDetector detector;
   private final ActiveConfiguration tracker;
   private final ReturningMembers returning;
+  private final Periods periods;
   private final long begun;
   private List<NodeId> suspended;
   private MemberGoal goal = MemberGoal.NONE;
@@ -53,6 +54,7 @@ final class GoalPursuit {
     this.detector = detector;
     this.tracker = tracker;
     this.returning = returning;
+    this.periods = Periods.of(context.settings());
     this.begun = now();
     this.suspended = Suspension.in(latest.last());
     this.askedAt = begun - Durations.SELDOM;
@@ -150,7 +152,7 @@ final class GoalPursuit {
   }
 
   private long timeout() {
-    return Periods.of(context.settings()).failureTimeout(goal.replaceAfter().toNanos());
+    return periods.failureTimeout(goal.replaceAfter().toNanos());
   }
 
   private long now() {

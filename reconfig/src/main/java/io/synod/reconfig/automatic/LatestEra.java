@@ -21,7 +21,8 @@ final class LatestEra {
   /** The rules ask the quorum plugin, which is too slow for every turn of the loop. */
   private Judged judged;
 
-  private record Judged(Configuration configuration, Failover failover, boolean countsCrashes) {}
+  private record Judged(
+      Configuration configuration, Failover failover, long timeout, boolean countsCrashes) {}
 
   LatestEra(NodeContext context, ConfigurationSource configurations, ConfigurationRules rules) {
     this.configurations = configurations;
@@ -32,7 +33,8 @@ final class LatestEra {
   private Judged judged() {
     Configuration last = last();
     if (judged == null || !judged.configuration().equals(last)) {
-      judged = new Judged(last, rules.failover(last), rules.countsCrashes(last));
+      Failover way = rules.failover(last);
+      judged = new Judged(last, way, way.timeoutNanos(settings), rules.countsCrashes(last));
     }
     return judged;
   }
@@ -60,7 +62,7 @@ final class LatestEra {
 
   /** The time after which an acceptor that has failed is suspended; 0 for never. */
   long timeout() {
-    return failover().timeoutNanos(settings);
+    return judged().timeout();
   }
 
   /** Whether an acceptor that holds up writes is suspended before that time. */
