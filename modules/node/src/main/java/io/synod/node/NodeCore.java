@@ -90,13 +90,11 @@ public final class NodeCore implements MessageHandler {
   /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
   public NodeCore(ProtocolStack selected, Surroundings around) {
     NodeContext context = selected.context();
-    CommonElection election = new CommonElection(context, selected.election(), questions);
-    layers = new ProtocolStack(context, selected.stable(), selected.durable(), selected.quorums(),
-        selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
-        election, selected.broadcast(), selected.machine(), selected.snapshots());
+    FailureDetector detector = FailureDetector.of(context, selected.broadcast());
+    CommonElection election = new CommonElection(context, selected.election(), detector, questions);
+    layers = selected.with(context, election);
     plugins = PluginHost.of(context);
     links = LinkWatch.ofNode(context);
-    FailureDetector detector = FailureDetector.of(context, layers.broadcast());
     replication =
         new Replication(layers, detector, questions::hasLostStore, around, questions, plugins);
     Replica replica = replication.replica();

@@ -18,7 +18,6 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.peers.liveness.FailureDetector;
-import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.timing.Schedule;
 import java.util.Collection;
 import java.util.List;
@@ -349,7 +348,7 @@ public final class ActiveConfiguration {
   /** Whether a node has got a message that was sent within that time; if not, it is asked. */
   boolean isReached(NodeId id, long withinNanos) {
     return id.equals(context.self())
-        || LinkWatch.of(context).hasReached(id, context.clock().nanos() - withinNanos);
+        || detector.hasReached(id, context.clock().nanos() - withinNanos);
   }
 
   FailureDetector detector() {

@@ -14,6 +14,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Periods;
@@ -50,6 +51,7 @@ public final class CommonElection implements WeakLeaderElection {
 
   private final NodeContext context;
   private final WeakLeaderElection own;
+  private final FailureDetector detector;
   private final Formats formats;
   private final Map<NodeId, Long> saidDiffers = new TreeMap<>();
   private Function<NodeContext, WeakLeaderElection> factory;
@@ -64,9 +66,11 @@ public final class CommonElection implements WeakLeaderElection {
   /** Null while the configured election counts. */
   private Run common;
 
-  public CommonElection(NodeContext context, WeakLeaderElection own, Formats formats) {
+  public CommonElection(
+      NodeContext context, WeakLeaderElection own, FailureDetector detector, Formats formats) {
     this.context = context;
     this.own = own;
+    this.detector = detector;
     this.formats = formats;
     this.members = context.initialConfiguration();
     this.quietUntil = context.clock().nanos();
@@ -81,7 +85,7 @@ public final class CommonElection implements WeakLeaderElection {
   public void differs(boolean known) {
     knowsDifference = known;
     // To leave may change the leader, who would send the large message again.
-    differs = known || common != null && LinkWatch.of(context).isAnyBusy();
+    differs = known || common != null && detector.isAnyLinkBusy();
     saidDiffers.values().removeIf(at -> context.clock().nanos() - at > WORD_NANOS);
     boolean needed = differs || !saidDiffers.isEmpty();
     if (needed && common == null) {

@@ -7,7 +7,6 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.transport.PeerAddress;
 import io.synod.peers.liveness.AddressTurns;
 import io.synod.peers.liveness.FailureDetector;
-import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.timing.Durations;
 import java.util.List;
 import java.util.Map;
@@ -51,22 +50,21 @@ public final class PeerAddresses {
       if (askedAt.isEmpty() && detector.hears(id)) {
         return;
       }
-      LinkWatch links = LinkWatch.of(context);
       PeerAddress tried = address();
       askedAt = OptionalLong.of(askedAt.orElse(context.clock().nanos()));
-      if (detector.hears(id) && links.hasReached(id, askedAt.getAsLong())) {
+      if (detector.hears(id) && detector.hasReached(id, askedAt.getAsLong())) {
         other = tried.equals(first) ? other : first;
         first = tried;
         silentNanos = 0;
         askedAt = OptionalLong.empty();
-      } else if (!links.isBusy(id)) {
+      } else if (!detector.hasBusyLink(id)) {
         // The one who hears the other has the wrong address, and must change before the other does.
         silentNanos += (detector.hears(id) ? 2 : 1) * Durations.WATCH;
         if (!address().equals(tried)) {
           askedAt = OptionalLong.of(context.clock().nanos());
           publish();
         }
-        links.hasReached(id, context.clock().nanos()); // asks it
+        detector.hasReached(id, context.clock().nanos()); // asks it
       }
     }
   }

@@ -18,7 +18,6 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.node.finding.MemberText;
 import io.synod.peers.liveness.FailureDetector;
-import io.synod.peers.liveness.LinkWatch;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -123,8 +122,7 @@ final class StallCauses {
   }
 
   private Optional<String> slowLinks() {
-    List<NodeId> slow =
-        members.active().ids().stream().filter(LinkWatch.of(context)::isBusy).toList();
+    List<NodeId> slow = members.active().ids().stream().filter(detector::hasBusyLink).toList();
     return slow.isEmpty() ? Optional.empty() : Optional.of(
         "a large message is still under way between this node and " + MemberText.names(slow));
   }

@@ -69,6 +69,7 @@ public final class FailureDetector {
   public static final long PROBATION_NANOS = Durations.PATIENCE / 2;
 
   private final NodeId self;
+  private final LinkWatch links;
   private final PeerRecords records;
   private final Function<NodeId, OptionalLong> sinceReport;
 
@@ -84,9 +85,10 @@ public final class FailureDetector {
   }
 
   FailureDetector(
-      NodeContext context, PeerRecords records, Function<NodeId, OptionalLong> sinceReport) {
+      NodeContext context, LinkWatch links, Function<NodeId, OptionalLong> sinceReport) {
     this.self = context.self();
-    this.records = records;
+    this.links = links;
+    this.records = links.records(context);
     this.sinceReport = sinceReport;
   }
 
@@ -125,6 +127,23 @@ public final class FailureDetector {
 
   private boolean heardWithin(NodeId peer, long nanos) {
     return records.about(peer).message().age() <= nanos || records.isVouchedFor(peer);
+  }
+
+  // Do messages get there?
+
+  /** Whether it has answered something that was sent at that time or later; if not, it is asked. */
+  public boolean hasReached(NodeId peer, long sinceNanos) {
+    return links.hasReached(peer, sinceNanos);
+  }
+
+  /** Whether a large message to or from it is under way, behind which others wait. */
+  public boolean hasBusyLink(NodeId peer) {
+    return links.isBusy(peer);
+  }
+
+  /** Whether that is so for any peer. */
+  public boolean isAnyLinkBusy() {
+    return links.isAnyBusy();
   }
 
   // Does its replica work?

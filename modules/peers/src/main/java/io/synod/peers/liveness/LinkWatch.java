@@ -76,7 +76,7 @@ public final class LinkWatch implements Links {
 
   FailureDetector detector(NodeContext node, Function<NodeId, OptionalLong> sinceReport) {
     if (detector == null) {
-      detector = new FailureDetector(node, records(node), sinceReport);
+      detector = new FailureDetector(node, this, sinceReport);
     }
     return detector;
   }

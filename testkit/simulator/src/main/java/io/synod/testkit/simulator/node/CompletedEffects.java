@@ -28,10 +28,7 @@ public final class CompletedEffects extends ForwardingEffects {
 
   /** For the node above these layers; they keep the wrapper. */
   static ProtocolStack in(ProtocolStack layers) {
-    return new ProtocolStack(in(layers.context()), layers.stable(), layers.durable(),
-        layers.quorums(), layers.configurations(), layers.acceptor(), layers.register(),
-        layers.consensus(), layers.election(), layers.broadcast(), layers.machine(),
-        layers.snapshots());
+    return layers.with(in(layers.context()), layers.election());
   }
 
   @Override
