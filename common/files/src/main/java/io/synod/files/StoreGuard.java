@@ -257,6 +257,11 @@ public final class StoreGuard implements AutoCloseable {
     return loss.or(this::recentRepair);
   }
 
+  /** Whether the last check has found a file that it cannot write again. Does not block. */
+  public boolean isDamaged() {
+    return loss.isPresent();
+  }
+
   /** A node or host runs with this store from now on. */
   public synchronized void start() {
     running = closed.getCount() > 0;

@@ -78,6 +78,11 @@ public record HostContext(
       return Optional.empty();
     }
 
+    /** Whether some of these files stay lost, so that the host may not start again. */
+    default boolean isDamaged() {
+      return false;
+    }
+
     /** As {@code Transport.nameClash}. */
     default Optional<NameClash> nameClash(NodeId host) {
       return Optional.empty();

@@ -154,7 +154,8 @@ public final class HostCore {
   private void announceCondition() {
     Optional<String> full = shortage.or(context.environment()::shortageOfPort);
     Condition.Extent extent = full.isPresent() ? Condition.Extent.FULL
-        : disk.warning().isPresent() ? Condition.Extent.SLOW : Condition.Extent.LISTED;
+        : disk.warning().isPresent() ? Condition.Extent.SLOW
+        : context.environment().isDamaged() ? Condition.Extent.DAMAGED : Condition.Extent.LISTED;
     Health own = new Health(ownProblems().stream().findFirst().or(() -> full),
         context.environment().lostFiles().or(disk::warning));
     peers.condition(selfCheck.condition(own, extent, peers.liveness()));

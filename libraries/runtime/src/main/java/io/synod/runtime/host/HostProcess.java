@@ -292,6 +292,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public boolean isDamaged() {
+    return store.isDamaged();
+  }
+
+  @Override
   public Optional<String> shortageOfPort() {
     return port.get();
   }

@@ -37,7 +37,9 @@ public record Condition(Health health, Extent extent, List<Long> unfit, List<Nod
     /** All, because the disk is slow. */
     SLOW,
     /** All, because the disk or the heap is almost full. */
-    FULL
+    FULL,
+    /** All, because files are lost, and the host may not start again. */
+    DAMAGED
   }
 
   public Condition {
@@ -58,7 +60,7 @@ public record Condition(Health health, Extent extent, List<Long> unfit, List<Nod
 
   /** Whether the host should take no replicas, and give up its leaders. */
   public boolean isSick() {
-    return extent == Extent.SLOW || extent == Extent.FULL;
+    return extent == Extent.SLOW || extent == Extent.FULL || extent == Extent.DAMAGED;
   }
 
   /** Whether it is not ready because of the replicas that it has, as after a restart. */

@@ -89,6 +89,7 @@ class DeletedFilesTest {
     delete(prefix);
     guard.check();
     assertThat(guard.warning()).get().asString().contains("has written them again");
+    assertThat(guard.isDamaged()).isFalse();
     write();
     assertNothingIsLost();
   }
@@ -126,6 +127,7 @@ class DeletedFilesTest {
     Files.write(new StoreFiles(store).segment(1), new byte[0]);
     guard.check();
     assertThat(guard.warning()).get().asString().contains("shorter", "take a backup");
+    assertThat(guard.isDamaged()).isTrue();
     Files.write(new StoreFiles(store).segment(1), new byte[1 << 20]);
     guard.check();
     assertThat(guard.warning()).as("with its length back").isPresent();

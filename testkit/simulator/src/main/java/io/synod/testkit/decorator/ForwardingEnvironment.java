@@ -2,15 +2,18 @@ package io.synod.testkit.decorator;
 
 import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.Request;
 import io.synod.host.ShapeRules;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,5 +91,55 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   @Override
   public Optional<ShapeRules> rules(Shape shape) {
     return inner.rules(shape);
+  }
+
+  @Override
+  public Duration longestPause() {
+    return inner.longestPause();
+  }
+
+  @Override
+  public Duration idleTimeout() {
+    return inner.idleTimeout();
+  }
+
+  @Override
+  public Optional<String> lostFiles() {
+    return inner.lostFiles();
+  }
+
+  @Override
+  public boolean isDamaged() {
+    return inner.isDamaged();
+  }
+
+  @Override
+  public Optional<String> shortageOfPort() {
+    return inner.shortageOfPort();
+  }
+
+  @Override
+  public boolean isBusy() {
+    return inner.isBusy();
+  }
+
+  @Override
+  public void joined(ClusterId cluster) {
+    inner.joined(cluster);
+  }
+
+  @Override
+  public void reachesQuorum(String group, boolean reaches) {
+    inner.reachesQuorum(group, reaches);
+  }
+
+  @Override
+  public void relayed(NodeId from, byte[] call, Request<byte[]> answer) {
+    inner.relayed(from, call, answer);
+  }
+
+  @Override
+  public void defined(Map<String, String> constants) {
+    inner.defined(constants);
   }
 }

@@ -124,6 +124,12 @@ public final class HostStore implements AutoCloseable {
         .flatMap(guard -> guard.warning().stream()).reduce((cold, ofMain) -> ofMain);
   }
 
+  /** See {@link StoreGuard#isDamaged}. */
+  public boolean isDamaged() {
+    return stores.stream().flatMap(store -> StoreGuard.of(store).stream())
+        .anyMatch(StoreGuard::isDamaged);
+  }
+
   /** The same for a conversion, whose copies no host may use. */
   static HostStore openAnywhere(
       NodeConfig config, Disk disk, long collectAboveBytes, Consumer<StorageException> onFailure)

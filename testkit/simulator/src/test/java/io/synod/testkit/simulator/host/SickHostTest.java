@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.api.node.Health;
+import io.synod.host.HostContext;
+import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +133,29 @@ class SickHostTest {
     hosts.run(1);
     hosts.move(hosts.host(1), hosts.spare());
     assertThat(hosts.log).anyMatch(line -> line.contains("cannot take") && line.contains("heap"));
+  }
+
+  @Test
+  void aHostWhoseFilesStayLostGetsNoReplica() {
+    Set<Long> damaged = new TreeSet<>();
+    hosts = new ScriptedHosts("multi-paxos", new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment machine, long store) {
+        return new ForwardingEnvironment(machine) {
+          @Override
+          public boolean isDamaged() {
+            return damaged.contains(store);
+          }
+        };
+      }
+    });
+    damaged.add(hosts.spare().disk().store());
+    hosts.create();
+
+    hosts.move(hosts.host(1), hosts.spare());
+
+    assertThat(hosts.log).anyMatch(line -> line.contains("cannot take"));
+    assertThat(hosts.offeredBy(hosts.spare())).isEmpty();
   }
 
   private Health seenBySpare(int position) {
