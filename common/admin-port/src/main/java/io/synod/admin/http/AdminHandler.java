@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -44,6 +45,8 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
   private final EventStream events;
   /** Asked at the request, when it is known whether the connection uses TLS. */
   private final Supplier<Guard> guard;
+  /** Asked once, when the work for the request begins. */
+  private final BooleanSupplier admission;
   private final Duration stall;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private HttpRequest head;
@@ -51,10 +54,12 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
   private boolean closing;
   private Future<?> deadline;
 
-  AdminHandler(HttpRoutes routes, EventStream events, Supplier<Guard> guard, Duration stall) {
+  AdminHandler(HttpRoutes routes, EventStream events, Supplier<Guard> guard,
+      BooleanSupplier admission, Duration stall) {
     this.routes = routes;
     this.events = events;
     this.guard = guard;
+    this.admission = admission;
     this.stall = stall;
   }
 
@@ -96,8 +101,8 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
     Optional<Function<InputStream, CompletionStage<AdminResponse>>> taker =
         routes.upload(new AdminRequest(request.method(), request.uri(), new byte[0]));
     if (taker.isPresent()) {
-      guard.get().check().rejectedUpload(request).or(() -> denied(ctx)).ifPresentOrElse(
-          response -> refuse(ctx, response), () -> beginUpload(ctx, taker.get()));
+      guard.get().check().rejectedUpload(request).or(() -> denied(ctx)).or(this::crowded)
+          .ifPresentOrElse(response -> refuse(ctx, response), () -> beginUpload(ctx, taker.get()));
     } else if (HttpUtil.getContentLength(request, 0L) > LARGEST_BODY) {
       refuseBody(ctx);
     } else {
@@ -138,6 +143,12 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
     return guard.get().access().rejected(head, PortSecurity.certificateOf(ctx.channel()));
   }
 
+  private Optional<AdminResponse> crowded() {
+    return admission.getAsBoolean() ? Optional.empty() : Optional.of(AdminResponse.error(
+        HttpResponseStatus.SERVICE_UNAVAILABLE, "too many requests are open: try again, or raise"
+            + " synod.admin.max-connections and ulimit -n"));
+  }
+
   private void take(ChannelHandlerContext ctx, HttpContent content) {
     int length = content.content().readableBytes();
     if (body.size() + length > LARGEST_BODY) {
@@ -148,7 +159,8 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
     content.content().readBytes(bytes);
     body.writeBytes(bytes);
     if (content instanceof LastHttpContent) {
-      Optional<AdminResponse> denial = denied(ctx); // the body may have come much later
+      // The body may have come much later than the head.
+      Optional<AdminResponse> denial = denied(ctx).or(this::crowded);
       if (denial.isPresent()) {
         refuse(ctx, denial.get());
         return;

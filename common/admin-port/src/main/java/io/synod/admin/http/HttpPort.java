@@ -16,6 +16,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Descriptors;
 import io.synod.security.SecuritySettings;
+import io.synod.transport.pipeline.Lobby;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * An HTTP port with the checks of the admin port: who may use it, and whether a request comes from
@@ -37,6 +37,8 @@ public final class HttpPort implements AutoCloseable {
   private final HttpRoutes routes;
   private final List<String> names;
   private final Descriptors.Quota quota;
+  /** Those that have not sent their request yet. */
+  private final Lobby lobby;
   private final Duration stall;
   private final String token;
   private final PortSecurity security;
@@ -57,6 +59,7 @@ public final class HttpPort implements AutoCloseable {
     this.routes = routes;
     this.names = List.of(settings.get(AdminSettings.HOSTS).split(","));
     this.quota = Descriptors.ofProcess().quota(settings.get(AdminSettings.MAX_CONNECTIONS));
+    this.lobby = new Lobby(settings.get(AdminSettings.MAX_CONNECTIONS));
     this.stall = settings.get(AdminSettings.STALL_TIMEOUT);
     this.token = settings.get(AdminSettings.TOKEN);
     this.security = security;
@@ -78,8 +81,8 @@ public final class HttpPort implements AutoCloseable {
         .childHandler(new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel channel) {
-            accept(channel, () -> new AdminHandler(
-                routes, events, () -> TlsDetector.usesTls(channel) ? secure : plain, stall));
+            accept(channel, new AdminHandler(routes, events,
+                () -> TlsDetector.usesTls(channel) ? secure : plain, () -> admit(channel), stall));
           }
         });
     try {
@@ -103,16 +106,22 @@ public final class HttpPort implements AutoCloseable {
         SecuritySettings.isLoopback(address.host()) && !restricted, token, security));
   }
 
-  private void accept(Channel channel, Supplier<AdminHandler> handler) {
+  private void accept(Channel channel, AdminHandler handler) {
     open.add(channel);
-    if (!quota.take()) {
-      channel.close();
-      return;
-    }
-    channel.closeFuture().addListener(closed -> quota.release());
-    security.secure(channel);
+    lobby.enter(channel);
+    security.secure(channel, () -> lobby.serves(channel));
     channel.pipeline().addLast(
-        new HttpServerCodec(MAX_LINE_LENGTH, LARGEST_HEADERS, CHUNK), handler.get());
+        new HttpServerCodec(MAX_LINE_LENGTH, LARGEST_HEADERS, CHUNK), handler);
+  }
+
+  /** Whether there is room for one more request. Then nothing displaces its connection. */
+  private boolean admit(Channel channel) {
+    boolean room = quota.take();
+    if (room) {
+      lobby.leave(channel);
+      channel.closeFuture().addListener(closed -> quota.release());
+    }
+    return room;
   }
 
   @Override

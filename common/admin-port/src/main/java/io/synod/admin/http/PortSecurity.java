@@ -68,7 +68,12 @@ public final class PortSecurity implements AutoCloseable {
 
   /** Adds TLS to a new connection, if the port has a certificate. */
   public void secure(Channel channel) {
-    tlsPort.ifPresent(port -> port.secure(channel));
+    secure(channel, () -> {});
+  }
+
+  /** See {@link TlsPort#secure(Channel, Runnable)}. */
+  public void secure(Channel channel, Runnable served) {
+    tlsPort.ifPresent(port -> port.secure(channel, served));
   }
 
   /** The users with a password. */
