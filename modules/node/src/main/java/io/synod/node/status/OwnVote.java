@@ -1,5 +1,6 @@
 package io.synod.node.status;
 
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -18,6 +19,7 @@ import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.rules.Suspension;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Puts into words why this node does not vote: its {@link StoreStatus}, or its role. */
@@ -27,15 +29,17 @@ final class OwnVote {
   private final LocalAcceptor acceptor;
   private final StoreChecks store;
   private final MemberView members;
+  private final Supplier<MemberGoal> goal;
   private boolean hosted;
 
   OwnVote(NodeContext context, ConfigurationSource configurations, LocalAcceptor acceptor,
-      StoreChecks store, MemberView members) {
+      StoreChecks store, MemberView members, Supplier<MemberGoal> goal) {
     this.context = context;
     this.configurations = configurations;
     this.acceptor = acceptor;
     this.store = store;
     this.members = members;
+    this.goal = goal;
   }
 
   void runsInHost() {
@@ -161,9 +165,16 @@ final class OwnVote {
         + active.ids();
     boolean voted = store.status().withoutVote().isEmpty() || store.isFirstStore()
         || context.initialConfiguration().member(context.self()).isPresent();
+    boolean isCandidate =
+        goal.get().candidates().stream().anyMatch(seat -> seat.id().equals(context.self()));
+    // A node outside may not know the goal, which is in the log.
+    String command = goal.get().isNone()
+        ? "'synod members add' or 'replace' ('want' if the cluster has a goal)"
+        : "'synod members want'";
     String advice = hosted ? "Its host deletes it when the move is complete"
-        : "Switch it off, or make it a member again with 'synod members add'";
-    String awaited = hosted ? "the leader to add it" : "'synod members add' or 'replace'";
+        : isCandidate ? "The leader adds it again if the goal still needs it"
+        : "Switch it off, or make it a member again with " + command;
+    String awaited = hosted || isCandidate ? "the leader to add it" : command;
     return voted ? new Finding(Kind.REMOVED, self + " is no longer a member of the cluster: "
         + members + ". " + advice)
         : new Finding(Kind.NOT_A_MEMBER, self + " is not a member yet and waits for " + awaited

@@ -20,7 +20,8 @@ public final class StatusParts {
     StallCauses stallCauses =
         new StallCauses(layers, members, peers.detector(), replica::applied, passives);
     Diagnosis.Sources sources = new Diagnosis.Sources(
-        new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members),
+        new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members,
+            () -> replica.goal().stored().goal()),
         peers.disks(), stallCauses, new Backlog(layers.context(), layers.configurations(),
             layers.broadcast(), peers.detector()::hears),
         new Risks(members, () -> !layers.configurations().decidedByLog()));

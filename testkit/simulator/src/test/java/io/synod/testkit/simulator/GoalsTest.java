@@ -57,6 +57,15 @@ class GoalsTest {
     story.at(seconds, () -> assertThat(story.members(at).acceptors()).hasToString(expected));
   }
 
+  @Test
+  void aRemovedNodeNamesTheCommandForGoals() {
+    run(MULTI, 12, story -> {
+      want(story, 1, 3, 1, 2, 4);
+      story.at(11, () -> assertThat(story.node(3).process().problem()).get().asString()
+          .contains("synod members want").doesNotContain("members add"));
+    });
+  }
+
   @ParameterizedTest
   @CsvSource({MULTI + ", 3", CHEAP + ", 2", VERTICAL + ", 3"})
   void writesSurviveTheLossOfEachFirstAcceptor(String variant, int acceptors) {
