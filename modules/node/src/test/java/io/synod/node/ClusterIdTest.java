@@ -26,6 +26,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.storage.DurableRecord;
+import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +65,7 @@ class ClusterIdTest {
     private final Incarnation store;
     private final List<DurableRecord> journal = new ArrayList<>();
     private final FakeSnapshots snapshots = new FakeSnapshots();
+    private Set<NodeId> refusedBy = Set.of();
     private LayerHarness harness;
     private ListMachine machine;
     private NodeCore core;
@@ -101,6 +104,11 @@ class ClusterIdTest {
     @Override
     public Duration timeToBeCalled() {
       return Duration.ofMillis(300);
+    }
+
+    @Override
+    public Optional<NameClash> nameClash(NodeId peer) {
+      return Optional.of(NameClash.OWN_NAME).filter(clash -> refusedBy.contains(peer));
     }
 
     NodeStatus status() {
@@ -356,6 +364,24 @@ class ClusterIdTest {
     assertThat(node("n1").status().era()).isEqualTo(Era.ZERO);
     assertThat(node("n1").status().warning().orElseThrow()).contains(caller, "a copy");
     assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void theRefusalOfAFailedPeerDoesNotOutlastTheWelcomeOfAnother() {
+    found(1);
+    Node restarted = node("n1");
+    Node other = node("n2");
+    running.clear();
+    restarted.refusedBy = Set.of(LayerHarness.N3);
+    restarted.start();
+    run(2_000);
+    assertThat(restarted.status().problem().orElseThrow()).contains("another process named n1");
+
+    restarted.refusedBy = Set.of();
+    other.start();
+    run(3_000);
+
+    assertThat(restarted.submit()).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test

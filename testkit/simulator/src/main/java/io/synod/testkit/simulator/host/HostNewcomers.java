@@ -106,7 +106,7 @@ record HostNewcomers(HostWorld world, Patience time) {
         () -> host.id() + " does not say so");
   }
 
-  private HostWorld newWorld(SeededRandom random, int founders, Alteration alteration) {
+  HostWorld newWorld(SeededRandom random, int founders, Alteration alteration) {
     HostOptions like = world.options;
     return new HostWorld(world.run.withSeed(random.nextLong()),
         new HostOptions(like.hosts(), like.groups(), like.variants(), alteration, Optional.empty()),

@@ -105,6 +105,18 @@ class SickHostTest {
   }
 
   @Test
+  void theLeadershipOfASleepingGroupReturnsAfterEachRestart() {
+    create("multi-paxos");
+    for (int restart = 1; restart <= 4; restart++) {
+      hosts.stop(hosts.host(0));
+      hosts.run(3);
+      hosts.host(0).start();
+      hosts.run(15);
+      assertThat(hosts.host(0).leads("g")).as("after restart %d", restart).isTrue();
+    }
+  }
+
+  @Test
   void aSlowDiskLosesItsClientsAndLeadersButIsReady() {
     create("multi-paxos");
     for (int i = 0; i < 5; i++) {
