@@ -32,6 +32,7 @@ final class RocksBudget {
 
   private final LongSupplier configured;
   private final long heapBytes;
+  private final int processors;
   private final Set<StateDatabase> databases = ConcurrentHashMap.newKeySet();
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong inHeap = new AtomicLong();
@@ -42,6 +43,11 @@ final class RocksBudget {
 
   /** {@code heapBytes} is for changes that the databases have not got yet. */
   RocksBudget(LongSupplier configured, long heapBytes) {
+    this(configured, heapBytes, Runtime.getRuntime().availableProcessors());
+  }
+
+  RocksBudget(LongSupplier configured, long heapBytes, int processors) {
+    this.processors = processors;
     this.configured = configured;
     this.heapBytes = heapBytes;
   }
@@ -68,6 +74,7 @@ final class RocksBudget {
       cache = new LRUCache(bytes / 4, CACHE_SHARD_BITS, false, 0.5);
     }
     databases.add(database);
+    BackgroundThreads.provide(processors, databases.size());
     return cache;
   }
 

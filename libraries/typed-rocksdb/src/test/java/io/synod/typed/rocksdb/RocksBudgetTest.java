@@ -14,13 +14,15 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Env;
+import org.rocksdb.Priority;
 
 class RocksBudgetTest {
   private static final long MB = 1 << 20;
 
   @TempDir
   Path directory;
-  private final RocksBudget budget = new RocksBudget(() -> 4 * MB, MB);
+  private final RocksBudget budget = new RocksBudget(() -> 4 * MB, MB, 8);
   private final List<RocksStore> stores = new ArrayList<>();
   private final Random random = new Random(1);
 
@@ -61,6 +63,23 @@ class RocksBudgetTest {
     }
     assertThat(directory.resolve("first-checkpoint")).isEmptyDirectory();
     assertThat(directory.resolve("second-checkpoint")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void severalDatabasesGetSeveralThreadsToFlushAndToCompact() throws IOException {
+    for (String name : List.of("first", "second", "third")) {
+      open(name);
+    }
+    assertThat(Env.getDefault().getBackgroundThreads(Priority.HIGH)).isBetween(3, 4);
+    assertThat(Env.getDefault().getBackgroundThreads(Priority.LOW)).isBetween(3, 4);
+  }
+
+  @Test
+  void theThreadsAreLimitedByProcessorsDatabasesAndFreeSpace() {
+    assertThat(BackgroundThreads.count(1, 16)).isEqualTo(1);
+    assertThat(BackgroundThreads.count(6, 16)).isEqualTo(3);
+    assertThat(BackgroundThreads.count(64, 2)).isEqualTo(2);
+    assertThat(BackgroundThreads.count(64, 16)).isEqualTo(4);
   }
 
   @Test
