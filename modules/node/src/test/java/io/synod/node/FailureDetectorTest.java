@@ -122,6 +122,15 @@ class FailureDetectorTest {
   }
 
   @Test
+  void aPauseDoesNotUndoWhatAHostHasFound() {
+    talks(3_000);
+    records.vouchedBy(peer -> false);
+    assertThat(failsIfSuspectedFor(300, false)).as("if only the election misses it").isFalse();
+    records.refused(N2);
+    assertThat(failsIfSuspectedFor(300, false)).isTrue();
+  }
+
+  @Test
   void theShortcutNeedsALastingSuspicionThatNoFollowerContradicts() {
     talks(3_000);
     assertThat(failsIfSuspectedFor(99, false)).isFalse();

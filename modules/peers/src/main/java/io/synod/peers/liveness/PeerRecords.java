@@ -30,6 +30,7 @@ public final class PeerRecords {
   private final long startedAt;
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
+  private boolean isInHost;
   private Predicate<NodeId> sickDisk = member -> false;
   private LongSupplier covered = () -> 0;
   /** The time in which this node has run, as of {@link #countedAt}. */
@@ -76,6 +77,7 @@ public final class PeerRecords {
    */
   public void vouchedBy(Predicate<NodeId> host) {
     vouched = host;
+    isInHost = true;
   }
 
   public boolean isVouchedFor(NodeId peer) {
@@ -176,14 +178,17 @@ public final class PeerRecords {
 
   /**
    * The one place that discounts this node's own pauses. Messages may wait unhandled after one, so
-   * each suspicion begins again.
+   * each suspicion begins again. But a host finds failures on a loop of its own, and while all its
+   * groups fail over, each of them has such pauses.
    */
   private void countRunningTime() {
     long step = clock.nanos() - countedAt;
     countedAt += step;
     runningNanos += Math.min(step, FailureDetector.OWN_PAUSE_NANOS);
     if (step > FailureDetector.OWN_PAUSE_NANOS) {
-      table.values().forEach(facts -> facts.alarms().suspected().end());
+      table.values().stream().map(PeerFacts::alarms)
+          .filter(alarms -> !isInHost || !alarms.refused().hasHappened())
+          .forEach(alarms -> alarms.suspected().end());
     }
   }
 
