@@ -10,7 +10,6 @@ import io.synod.host.replica.Condition;
 import io.synod.host.replica.Liveness;
 import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +21,6 @@ import java.util.TreeSet;
 final class Placement {
   /** Longer than a restart, which should not cost every busy group a new copy. */
   private static final long AWAY_NANOS = Durations.PATIENCE;
-  /** A round looks at all groups, so rounds that find nothing must not follow closely. */
-  private static final long PAUSE_PER_GROUP_NANOS = Duration.ofMillis(1).toNanos() / 2;
 
   private final Clock clock;
   private final HostPeers peers;
@@ -31,18 +28,18 @@ final class Placement {
   private final Calls calls;
   private final HostContext.Environment environment;
   private final long lostNanos;
+  private final PlacementPause pause;
   private final Map<NodeId, Long> fullSince = new TreeMap<>();
   /** What the last round was computed from; nothing is computed while that stays the same. */
   private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
   /** The orders on their way, or the round that looks for them. */
   private int unanswered;
   private long awaitedVersion;
-  private long nextRound;
 
   Placement(HostContext context, HostPeers peers, Entries entries, Calls calls) {
     this.environment = context.environment();
     this.clock = context.clock();
-    this.nextRound = clock.nanos();
+    this.pause = new PlacementPause(clock.nanos());
     this.peers = peers;
     this.entries = entries;
     this.calls = calls;
@@ -65,7 +62,7 @@ final class Placement {
     fullSince.keySet().retainAll(full);
     full.forEach(host -> fullSince.putIfAbsent(host, clock.nanos()));
     if (!peers.leadsMaster() || unanswered > 0 || entries.version() < awaitedVersion
-        || clock.nanos() - nextRound < 0) {
+        || !pause.isOver(clock.nanos(), this::isMoving)) {
       return;
     }
     Map.Entry<Long, Placer.Absences> now = Map.entry(entries.version(), absences());
@@ -79,10 +76,15 @@ final class Placement {
         () -> Placer.next(seen, now.getValue(), new GroupJudge(environment::rules)), this::send);
   }
 
+  private boolean isMoving(String name) {
+    return entries.group(name).filter(group -> group.layout().moving()).isPresent();
+  }
+
   /** The master refuses an order if its group has changed meanwhile. */
   private void send(List<Order.Place> orders) {
     unanswered--;
-    nextRound = clock.nanos() + (orders.isEmpty() ? PAUSE_PER_GROUP_NANOS * entries.size() : 0);
+    pause.afterRound(
+        clock.nanos(), entries.size(), orders.stream().map(order -> order.group().name()).toList());
     for (Order order : orders) {
       unanswered++;
       calls.master(HostMessage.Call.Kind.COMMAND, order, answer -> {
