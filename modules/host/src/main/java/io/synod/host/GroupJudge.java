@@ -47,10 +47,11 @@ public final class GroupJudge implements Placer.Health {
   /** The members may still be those that leave, so each of these stands in for one that is down. */
   @Override
   public boolean mayWork(GroupEntry group, Predicate<Copy> runs) {
-    List<Boolean> running = new ArrayList<>(running(group, runs));
-    long spare = group.layout().leaving().stream().filter(runs).count();
-    for (; spare > 0 && running.contains(false); spare--) {
-      running.set(running.indexOf(false), true);
+    List<Boolean> running = running(group, runs);
+    for (Copy spare : group.layout().leaving()) {
+      if (runs.test(spare) && running.contains(false)) {
+        running.set(running.indexOf(false), true);
+      }
     }
     return !running.contains(false) || running.contains(true)
         && tolerates(group, running).orElse(usuallySuffice(group.shape(), running) ? 0 : -1) >= 0;
@@ -71,7 +72,9 @@ public final class GroupJudge implements Placer.Health {
   }
 
   private static List<Boolean> running(GroupEntry group, Predicate<Copy> runs) {
-    return group.layout().copies().stream().map(runs::test).toList();
+    List<Boolean> running = new ArrayList<>();
+    group.layout().copies().forEach(copy -> running.add(runs.test(copy)));
+    return running;
   }
 
   /** How many more members may fail; -1 if too many have. Empty without the group's plugins. */

@@ -11,6 +11,7 @@ import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,8 @@ final class GroupReports {
   private final Liveness hosts;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports;
   private final Map<NodeId, Map<Long, ReplicaReport>> relayed;
-
+  /** The status of a group asks dozens of times for each of its copies. */
+  private final Map<Long, ReplicaReport> found = new LinkedHashMap<>();
   /** {@code reports} has the hosts that have answered, and their replicas by number. */
   GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
       Map<NodeId, Map<Long, ReplicaReport>> reports) {
@@ -68,9 +70,14 @@ final class GroupReports {
 
   /** In a move, a copy that is not a member yet, or not any more, is no fault. */
   boolean isComplete(GroupEntry group) {
-    Layout layout = group.layout();
-    return layout.all().stream().filter(this::works).count() >= layout.copies().size()
-        && layout.all().stream().map(this::of).noneMatch(ReplicaReport::hasGivenUp);
+    int working = 0;
+    for (Copy copy : group.layout().all()) {
+      if (of(copy).hasGivenUp()) {
+        return false;
+      }
+      working += works(copy) ? 1 : 0;
+    }
+    return working >= group.layout().copies().size();
   }
 
   boolean serves(GroupEntry group) {
@@ -145,8 +152,9 @@ final class GroupReports {
   /** That host may be all that joins the two ends of a cut link. */
   private boolean worksWithout(NodeId host, GroupEntry group, Copy copy) {
     List<NodeId> unheard = hosts.conditionOf(copy.host()).unheard();
-    return works(copy) && !copy.host().equals(host) && group.layout().copies().stream().noneMatch(
-        other -> unheard.contains(other.host()) && !other.host().equals(host) && works(other));
+    return works(copy) && !copy.host().equals(host)
+        && (unheard.isEmpty() || group.layout().copies().stream().noneMatch(
+            other -> unheard.contains(other.host()) && !other.host().equals(host) && works(other)));
   }
 
   /** Such a copy is of no use until its host restarts, and a move may wait for just that. */
@@ -165,6 +173,10 @@ final class GroupReports {
 
   /** A copy of which nothing is known has a problem. */
   ReplicaReport of(Copy copy) {
+    return found.computeIfAbsent(copy.number(), number -> find(copy));
+  }
+
+  private ReplicaReport find(Copy copy) {
     if (!entries.exists(copy)) {
       return ReplicaReport.stopped("the host has lost its directory");
     } else if (!reports.containsKey(copy.host())) {

@@ -13,6 +13,7 @@ import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -94,7 +95,7 @@ final class Overviews {
   }
 
   private static Map<Long, ReplicaReport> read(DataInputStream in) throws IOException {
-    Map<Long, ReplicaReport> reports = new TreeMap<>();
+    Map<Long, ReplicaReport> reports = new LinkedHashMap<>();
     Wire.list(in, from -> Map.entry(from.readLong(), ReplicaReport.readFrom(from)))
         .forEach(report -> reports.put(report.getKey(), report.getValue()));
     return reports;

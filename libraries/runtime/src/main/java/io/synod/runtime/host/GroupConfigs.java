@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
@@ -70,10 +71,11 @@ final class GroupConfigs {
   HostedNode.Composition of(GroupEntry group, Copy copy) throws InvalidConfigurationException {
     Shape shape = group.shapeOf(copy);
     Shape founding = group.founding().first(group.founders().size());
+    List<Member> founders = founding.members(group.founders());
     // A restored group begins with one copy, which the quorums of its variant may not fit.
     Configuration first = founding.resolved().isEmpty() || !founding.equals(group.founding())
         ? template(founding).config().initialConfiguration()
-        : new Configuration(founding.members(group.founders()), founding.resolved().get().quorum(),
+        : new Configuration(founders, founding.resolved().get().quorum(),
             founding.resolved().get().mode());
     HostedNode.Composition common =
         shared(shape.resolved().isEmpty() ? founding : shape, founding);
@@ -84,7 +86,7 @@ final class GroupConfigs {
     }
     NodeConfig config = new NodeConfig(copy.id(),
         group.cluster(), Collections.emptySortedMap(),
-        first.members(founding.members(group.founders())), like.listen(), like.data(),
+        first.members(founders), like.listen(), like.data(),
         like.variant(), settings, like.modules(), like.quorums(), like.passives(), like.values(),
         List.of(), like.file());
     return new HostedNode.Composition(config, common.factory(), common.running());

@@ -12,17 +12,17 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.TwoTransportsPlugin;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.security.SecuredTransports;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Takes from a configuration what a node compares with its store, and tells its peers. */
 final class OwnSettings {
   private OwnSettings() {}
 
   static NodeSettings of(NodeConfig config, String machine, CertificateWatch certificate) {
-    Map<String, String> texts = new TreeMap<>();
+    Map<String, String> texts = new HashMap<>();
     config.values().forEach(value -> texts.put(value.setting().key(), value.text()));
     SortedMap<String, String> values = NodeSettings.valuesOf(config.modules(), texts);
     values.put(NodeSettings.TLS, certificate.isIgnored() ? "off" : SecuredTransports.status(

@@ -31,6 +31,19 @@ public record ResolvedVariant(String label, String quorum, Optional<ConsensusMod
     return all;
   }
 
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ResolvedVariant that && label.equals(that.label)
+        && quorum.equals(that.quorum) && mode.equals(that.mode) && ofEra.equals(that.ofEra)
+        && ofReplicas.equals(that.ofReplicas);
+  }
+
+  /** Without the keys, because a status looks up the shape of each group several times. */
+  @Override
+  public int hashCode() {
+    return label.hashCode();
+  }
+
   void writeTo(DataOutputStream out) throws IOException {
     out.writeUTF(label);
     out.writeUTF(quorum);

@@ -62,7 +62,8 @@ public record ReplicaReport(State state, boolean resting, Health health, boolean
 
   /** Together with the health of its machine. */
   public ReplicaReport and(Health machine) {
-    return new ReplicaReport(state, resting, health.and(machine), ownProblem);
+    return machine.equals(Health.GOOD) ? this
+        : new ReplicaReport(state, resting, health.and(machine), ownProblem);
   }
 
   public boolean hasLeader() {
