@@ -166,6 +166,28 @@ public final class Activity {
     host.pace(Pace.QUICK);
   }
 
+  /** Wakes it without quick rounds. Returns false, and does nothing, if a deadline needs them. */
+  public boolean wakeSlowly() {
+    if (untilDeadline() < 2 * Schedule.STEADY_ROUND_NANOS) {
+      return false;
+    }
+    wake();
+    host.pace(Pace.STEADY);
+    return true;
+  }
+
+  /** For a node that has had no work: ends the rounds now, if they would find nothing to do. */
+  public boolean sleepIfSettled() {
+    settled = !host.awaitsAnswer() && !lacksLeader() && !replication.verifier().isBusy()
+        && replication.time().isKnown() && behind().isEmpty() && peerBehind().isEmpty()
+        && diagnosis.findsNothing();
+    if (settled) {
+      host.pace(Pace.ASLEEP);
+      setAlarm();
+    }
+    return settled;
+  }
+
   /** Chooses the pace until the next round. */
   public void endOfRound() {
     roundsWithoutWork++;

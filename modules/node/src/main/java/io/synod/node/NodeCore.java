@@ -387,6 +387,11 @@ public final class NodeCore implements MessageHandler {
     return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
   }
 
+  /** Whether all peers have recorded the start of this node, and have told it their settings. */
+  public boolean hasMetAllPeers() {
+    return store.isConfirmedByAll() && settings.isComparedWithAll();
+  }
+
   /** As {@code StateMachine.beforeDeletion}. */
   public Optional<byte[]> beforeDeletion() {
     return replication.beforeDeletion();

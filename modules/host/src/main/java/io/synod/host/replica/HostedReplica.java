@@ -17,6 +17,7 @@ import io.synod.api.message.StoreCheckMessage.LogState;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.node.Health;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugin;
@@ -57,6 +58,7 @@ public final class HostedReplica implements MessageHandler {
   private WeakLeaderElection election;
   private TotalOrderBroadcast log;
   private Activity activity;
+  private Waking waking;
   private GroupKeeper keeper;
   private VariantKeeper variant;
   private InstanceId decided = InstanceId.NONE;
@@ -114,7 +116,12 @@ public final class HostedReplica implements MessageHandler {
     activity = node.runsInHost(new ForNode());
     keeper = new GroupKeeper(node, context, eras, log, host, entry);
     variant = new VariantKeeper(node, activity, context, eras, log, host, entry, running);
-    activity.hurry();
+    decided = log.decided();
+    waking = new Waking(activity, this::mayWaitWithRounds);
+    waking.start();
+    if (!entry.layout().hosts().stream().allMatch(host.liveness()::isConnected)) {
+      activity.hurry(); // its first messages may be lost
+    }
   }
 
   /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
@@ -125,7 +132,7 @@ public final class HostedReplica implements MessageHandler {
     return peers.named(to).map(peer -> {
       Urgency urgency = Urgency.of(message);
       if (urgency != Urgency.ROUTINE && peer.isReachable(host.liveness())) {
-        note(urgency);
+        waking.on(urgency);
         if (!(message instanceof RegisterMessage.Reply
             || message instanceof BroadcastMessage.Decided)) { // nothing answers these
           peer.givenWork(clock.nanos());
@@ -157,23 +164,26 @@ public final class HostedReplica implements MessageHandler {
 
   /** Whether it belongs to a start, an election or a change, which waits for all replicas. */
   public static boolean isUrgent(HostMessage.Envelope envelope) {
-    return Urgency.of(envelope.message()) == Urgency.UNUSUAL;
+    Urgency urgency = Urgency.of(envelope.message());
+    return urgency == Urgency.INTRODUCTION || urgency == Urgency.UNUSUAL;
   }
 
   /** A message has arrived from that host, which the transport has authenticated. */
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
-    note(peer.heard(envelope.message(), envelope.run()));
+    waking.on(peer.heard(envelope.message(), envelope.run()));
     if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
         && log.leading()) {
-      activity.wake();
+      waking.on(Urgency.WORK);
     }
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
-    if (activity.isAsleep() && Labeled.contentOf(envelope.message()) instanceof LogState) {
-      // It still has rounds, perhaps because the last report or heartbeat was lost.
+    if (waking.hasNoRounds() && Labeled.contentOf(envelope.message()) instanceof LogState state
+        && (activity.isAsleep() || !state.answer())) {
+      // It has started, or still has rounds, perhaps because the last report or heartbeat was lost.
       log.reportTo(peer.id());
-      heartbeat.ifPresent(own -> context.effects().sendNow(peer.id(), own));
+      heartbeat.filter(own -> activity.isAsleep())
+          .ifPresent(own -> context.effects().sendNow(peer.id(), own));
     }
   }
 
@@ -186,7 +196,7 @@ public final class HostedReplica implements MessageHandler {
   public void assign(GroupEntry entry) {
     keeper.assign(entry);
     variant.assign(entry);
-    activity.hurry();
+    waking.on(Urgency.UNUSUAL);
   }
 
   /** The variant of its group, as the directory names it now. */
@@ -210,12 +220,11 @@ public final class HostedReplica implements MessageHandler {
     boolean elects = eras.decidedByLog() || core.tenure().isWatched();
     Predicate<PeerReplica> needed = peer ->
         log.leading() ? !activity.hasEnoughPeers() : leader.equals(Optional.of(peer.id()));
-    if (activity.hasGivenUp()
-        || log.leading() && !LeaderWish.successors(variant.entry(), hostName, hosts).isEmpty()
-        || core.report().recentWarning().isPresent()
-        || peers.any(peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
-            : elects && peer.hasFailed(hosts) && needed.test(peer))) {
-      activity.wake();
+    if (activity.hasGivenUp() || hasSuccessor() || core.report().recentWarning().isPresent()) {
+      waking.on(Urgency.WORK);
+    } else if (peers.any(peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
+        : elects && peer.hasFailed(hosts) && needed.test(peer))) {
+      waking.on(Urgency.SEQUEL);
     }
   }
 
@@ -232,8 +241,8 @@ public final class HostedReplica implements MessageHandler {
 
   @Override
   public void endOfTurn() {
-    if (activity.shouldWake()) {
-      activity.wake();
+    if (activity.shouldWake() || waking.isWithoutWork() && activity.hasRequests()) {
+      waking.on(Urgency.WORK);
     }
     if (!activity.isAsleep()) {
       tellFailures();
@@ -242,9 +251,13 @@ public final class HostedReplica implements MessageHandler {
     if (!decided.equals(log.decided())) {
       decided = log.decided();
       timers.onDecision();
-      activity.wake();
+      waking.on(Urgency.WORK);
     }
-    if (!activity.isAsleep() && (reported.resting() || reported.state() != state())) {
+    if (waking.isWithoutWork() && isIntroduced() && activity.sleepIfSettled()) {
+      peers.forEach(PeerReplica::excuse);
+      fellAsleep(Health.GOOD);
+    } else if (!activity.isAsleep()
+        && (reported.resting() && !waking.hasNoRounds() || reported.state() != state())) {
       reportAwake(core.report().checks());
     }
   }
@@ -253,18 +266,37 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     peers.forEach(peer -> {
       if (peer.hasFailed(hosts)) {
-        activity.hurry();
+        waking.on(core.tenure().isWatched() ? Urgency.UNUSUAL : Urgency.INTRODUCTION);
         peer.tellFailure(core);
       }
     });
   }
 
-  private void note(Urgency urgency) {
-    if (urgency == Urgency.WORK) {
-      activity.wake();
-    } else if (urgency == Urgency.UNUSUAL) {
-      activity.hurry();
-    }
+  /**
+   * A new group and a change need their timers. And only acceptors with the layers of Synod show by
+   * their heartbeats that they are done.
+   */
+  private boolean mayWaitWithRounds() {
+    GroupEntry group = variant.entry();
+    return !group.isMaster() && !group.layout().moving() && group.restarting().isEmpty()
+        && !log.decided().equals(InstanceId.NONE) && !plugins.hasForeignLayer()
+        && eras.activeConfiguration().members().stream().allMatch(m -> m.role() == Role.ACCEPTOR);
+  }
+
+  private boolean isIntroduced() {
+    return heartbeat.filter(this::isUnanimous).isPresent() && core.hasMetAllPeers()
+        && !keeper.isMoving() && !hasSuccessor() && core.report().recentWarning().isEmpty();
+  }
+
+  /** Whether all members vote, hear each other, and trust the same leader. */
+  private boolean isUnanimous(ElectionMessage.Alive own) {
+    return own.epochs().size() == eras.activeConfiguration().members().size()
+        && !peers.any(peer -> !peer.isVouchedFor(host.liveness()) || !peer.agreesWith(own));
+  }
+
+  private boolean hasSuccessor() {
+    return log.leading()
+        && !LeaderWish.successors(variant.entry(), hostName, host.liveness()).isEmpty();
   }
 
   private void endOfRound() {
@@ -276,18 +308,22 @@ public final class HostedReplica implements MessageHandler {
     variant.check(state() != ReplicaReport.State.LEADERLESS);
     remindAuxiliaries();
     if (keeper.isMoving() || variant.hasTurn()) {
-      activity.hurry();
+      waking.on(Urgency.UNUSUAL);
     }
+    waking.onRound();
     activity.endOfRound();
     if (activity.isIdle()) {
-      peers.retain(eras.activeConfiguration().ids()::contains);
-      Health health =
-          activity.sleep().and(new Health(Optional.empty(), core.report().recentWarning()));
-      report(true, health, health.isReady() ? Optional.empty()
-          : core.report().problemAfter(core.report().checks()));
+      fellAsleep(activity.sleep().and(new Health(Optional.empty(), core.report().recentWarning())));
     } else {
       reportAwake(checksBeforeRound);
     }
+  }
+
+  private void fellAsleep(Health health) {
+    waking.onSleep();
+    peers.retain(eras.activeConfiguration().ids()::contains);
+    report(true, health, health.isReady() ? Optional.empty()
+        : core.report().problemAfter(core.report().checks()));
   }
 
   /**

@@ -52,6 +52,11 @@ public record Liveness(Map<NodeId, Presence> hosts, Map<NodeId, Condition> condi
     return of(host) instanceof Up up ? up.mutual() : !isDown(host);
   }
 
+  /** Whether that host and this one have heard each other. */
+  boolean isConnected(NodeId host) {
+    return of(host) instanceof Up up && up.mutual();
+  }
+
   public Condition conditionOf(NodeId host) {
     return conditions.getOrDefault(host, Condition.GOOD);
   }

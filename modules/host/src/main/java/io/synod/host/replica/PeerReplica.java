@@ -70,14 +70,15 @@ final class PeerReplica {
       progress = null;
       run = hostRun;
       standing = Standing.HEARD;
-      urgency = Urgency.UNUSUAL;
+      urgency = urgency.asNews();
     }
     if (message instanceof ElectionMessage.Alive && !message.equals(heartbeat)) {
       heartbeat = message;
-      return Urgency.UNUSUAL;
+      return urgency.asNews();
     } else if (message instanceof BroadcastMessage.NodeProgress && !message.equals(progress)) {
+      Urgency ofReport = progress == null ? Urgency.SEQUEL : Urgency.WORK;
       progress = message;
-      return urgency == Urgency.ROUTINE ? Urgency.WORK : urgency;
+      return urgency == Urgency.ROUTINE ? ofReport : urgency;
     }
     return urgency;
   }
@@ -115,6 +116,12 @@ final class PeerReplica {
   /** Whether it is reachable, and its last report is from its present run. */
   boolean isVouchedFor(Liveness hosts) {
     return progress != null && isReachable(hosts);
+  }
+
+  /** Whether its last heartbeat names the same members and the same leader. */
+  boolean agreesWith(ElectionMessage.Alive own) {
+    return heartbeat instanceof ElectionMessage.Alive its && its.trusted().equals(own.trusted())
+        && its.epochs().keySet().equals(own.epochs().keySet());
   }
 
   void checkOverdue(long now) {

@@ -52,6 +52,11 @@ final class PluginAdapter implements TimerKind.Aware {
     return timers.lazily(delayNanos, task);
   }
 
+  /** Whether the election or the broadcast is not one of Synod. */
+  boolean hasForeignLayer() {
+    return replays;
+  }
+
   boolean isReplayDue(long now) {
     return replays && now - replayedAt >= REPLAY_NANOS;
   }

@@ -22,11 +22,21 @@ import java.util.function.Predicate;
 enum Urgency {
   /** It is handled, also in sleep, and changes no pace. */
   ROUTINE,
+  /** It belongs to a restart or an election, which need no timer unless a message is lost. */
+  INTRODUCTION,
+  /** It follows an introduction, as phase 1 or a first report does, or else some work. */
+  SEQUEL,
   /** It belongs to a command or a read. */
   WORK,
-  /** It belongs to an election, a copy, a change, or to a plugin: timers matter then. */
+  /** It belongs to a lease, a copy, a change, or to a plugin: timers matter then. */
   UNUSUAL;
 
+  private static final List<Class<?>> OF_INTRODUCTION = List.of(
+      ElectionMessage.Recovered.class, StoreCheckMessage.RestartMessage.class,
+      StoreCheckMessage.RunningSettings.class);
+  private static final List<Class<?>> OF_PHASE_1 = List.of(
+      RegisterMessage.Prepare.class, RegisterMessage.Promise.class,
+      RegisterMessage.StartBallot.class, RegisterMessage.BallotStarted.class);
   private static final List<Class<?>> OF_WORK = List.of(
       RegisterMessage.class, BroadcastMessage.Decided.class, ReplicationMessage.Forward.class,
       ReplicationMessage.ForwardRefused.class, ReplicationMessage.AwaitForwarded.class,
@@ -36,7 +46,7 @@ enum Urgency {
       ReplicationMessage.RequestStateHash.class, ReplicationMessage.StateHash.class,
       ReplicationMessage.RequestResults.class, ReplicationMessage.ResultList.class);
   private static final List<Class<?>> OF_UNUSUAL = List.of(
-      ElectionMessage.Recovered.class, ElectionMessage.RequestLease.class,
+      PluginMessage.class, ElectionMessage.RequestLease.class,
       ElectionMessage.LeaseGranted.class, ElectionMessage.LeaseReleased.class,
       BroadcastMessage.FetchDecisions.class, BroadcastMessage.Decisions.class,
       BroadcastMessage.SnapshotOffer.class, BroadcastMessage.FetchSnapshotChunk.class,
@@ -47,20 +57,28 @@ enum Urgency {
       ReconfigMessage.ConfigurationInspected.class, StoreCheckMessage.AnnounceStore.class,
       StoreCheckMessage.KnownStore.class, StoreCheckMessage.StoreLost.class,
       StoreCheckMessage.AnnounceCluster.class, StoreCheckMessage.CompareSettings.class,
-      StoreCheckMessage.SettingsEqual.class, StoreCheckMessage.RunningSettings.class,
+      StoreCheckMessage.SettingsEqual.class,
       StoreCheckMessage.CommonHeartbeat.class, StoreCheckMessage.LogDiffers.class,
-      StoreCheckMessage.RestartMessage.class, PluginMessage.class,
       BroadcastMessage.FetchSnapshot.class, ReplicationMessage.SnapshotPending.class);
   private static final ClassValue<Urgency> BY_KIND = new ClassValue<>() {
     @Override
     protected Urgency computeValue(Class<?> kind) {
       Predicate<Class<?>> covers = listed -> listed.isAssignableFrom(kind);
-      if (OF_WORK.stream().anyMatch(covers)) {
+      if (OF_INTRODUCTION.stream().anyMatch(covers)) {
+        return INTRODUCTION;
+      } else if (OF_PHASE_1.stream().anyMatch(covers)) {
+        return SEQUEL;
+      } else if (OF_WORK.stream().anyMatch(covers)) {
         return WORK;
       }
       return OF_UNUSUAL.stream().anyMatch(covers) ? UNUSUAL : ROUTINE;
     }
   };
+
+  /** That of the same message from a peer that has just appeared, or changed its mind. */
+  Urgency asNews() {
+    return this == WORK || this == UNUSUAL ? UNUSUAL : INTRODUCTION;
+  }
 
   static Urgency of(Message message) {
     return BY_KIND.get(Labeled.contentOf(message).getClass());

@@ -57,7 +57,7 @@ class PeerReplicaTest {
 
   @Test
   void onlyNewsWakesTheReceiver() {
-    assertThat(peer.heard(REPORT, 7)).isEqualTo(Urgency.UNUSUAL);
+    assertThat(peer.heard(REPORT, 7)).isEqualTo(Urgency.INTRODUCTION);
     assertThat(peer.heard(REPORT, 7)).isEqualTo(Urgency.ROUTINE);
   }
 

@@ -50,6 +50,20 @@ public final class PeerSettings {
     this.own = own;
   }
 
+  /** Tells those that the first {@link #repeat}, which follows at once, leaves out. */
+  void start() {
+    others().stream().filter(this::staysIdle).forEach(this::tell);
+  }
+
+  private boolean staysIdle(NodeId peer) {
+    Configuration active = configurations.activeConfiguration();
+    return active.isAuxiliary(peer) || active.isAuxiliary(context.self());
+  }
+
+  boolean haveAllAnswered() {
+    return answered.containsAll(others());
+  }
+
   /** Tells all members again. */
   void tellAll() {
     answered.clear();
@@ -58,9 +72,8 @@ public final class PeerSettings {
 
   /** Called every second. Auxiliaries stay idle, unless they are in contact anyway. */
   void repeat() {
-    Configuration active = configurations.activeConfiguration();
     for (NodeId peer : others()) {
-      boolean idle = active.isAuxiliary(peer) || active.isAuxiliary(context.self());
+      boolean idle = staysIdle(peer);
       // A late message of an earlier run would otherwise keep the common election going forever.
       if (!idle && differences(peer).stream().map(Difference::key)
           .anyMatch(NodeSettings.OF_ELECTION::contains)) {

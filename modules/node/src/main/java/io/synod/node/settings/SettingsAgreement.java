@@ -163,7 +163,7 @@ public final class SettingsAgreement {
       if (own.listsMembers()) {
         ignored.members(configurations.activeConfiguration());
       }
-      peers.tellAll();
+      peers.start();
     }
   }
 
@@ -299,6 +299,11 @@ public final class SettingsAgreement {
   public boolean blocks(NodeId from, Message message) {
     return formerLease.keepsOut(from, message) || leasesSuspended
         && (message instanceof RequestReadLease || message instanceof ReadLeaseGranted);
+  }
+
+  /** Whether all members have answered this start with their settings. */
+  public boolean isComparedWithAll() {
+    return own == null || peers.haveAllAnswered();
   }
 
   /** What that node runs. */

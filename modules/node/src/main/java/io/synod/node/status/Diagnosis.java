@@ -124,6 +124,11 @@ public final class Diagnosis {
     return find().map(Finding::text);
   }
 
+  /** Whether there is neither a problem nor a warning now. */
+  public boolean findsNothing() {
+    return find().isEmpty() && warnings(Optional.empty()).isEmpty();
+  }
+
   /** How often {@link #check} has run. */
   long checks() {
     return checks;

@@ -60,6 +60,8 @@ final class RestartCheck {
   private final StartHistory starts;
   private final WitnessMarks witnesses;
   private final Set<NodeId> answered = new TreeSet<>();
+  /** Just asked to record this start. Their next report may have crossed that request. */
+  private final Set<NodeId> recording = new TreeSet<>();
   private final Set<NodeId> recorded = new TreeSet<>();
   private Set<NodeId> asked = new TreeSet<>();
   private QuorumSystem quorums;
@@ -119,6 +121,11 @@ final class RestartCheck {
 
   boolean isConfirmedBy(NodeId witness) {
     return witnesses.confirming().contains(witness);
+  }
+
+  boolean isConfirmedByAll() {
+    return state == State.PASSED && recorded.containsAll(asked)
+        && asked.stream().allMatch(logs::heard);
   }
 
   /** The peers that have not recorded this start; empty if the check no longer waits. */
@@ -199,7 +206,8 @@ final class RestartCheck {
 
   /** A peer is reachable: asks it if it has not recorded this start. */
   void heard(NodeId from) {
-    if (isAsking() && asked.contains(from) && !recorded.contains(from)) {
+    boolean isRecording = recording.remove(from);
+    if (isAsking() && asked.contains(from) && !recorded.contains(from) && !isRecording) {
       ask(from);
     }
   }
@@ -246,6 +254,7 @@ final class RestartCheck {
       witnesses.compared(from, known);
     } else {
       answered.add(from);
+      recording.add(from);
       context.effects().sendAfterSync(
           from, new RecordStart(context.incarnation(), known.start(), starts.last()));
     }

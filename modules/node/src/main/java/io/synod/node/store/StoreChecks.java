@@ -331,6 +331,11 @@ public final class StoreChecks {
     return restart.isConfirmedBy(witness);
   }
 
+  /** Whether all peers have recorded this start, and have shown their logs. */
+  public boolean isConfirmedByAll() {
+    return restart.isConfirmedByAll();
+  }
+
   public ClusterCheck cluster() {
     return cluster;
   }

@@ -224,6 +224,11 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     return broadcast.leading() && consensus.inFlight() == 0 && !awaitsDelivery();
   }
 
+  /** Whether this node need not ask its peers for the time any more. */
+  public boolean isKnown() {
+    return clock.running() && !learnsWithoutTime();
+  }
+
   /** If such a replica had to lead alone, it could only trust its wall clock. */
   private boolean learnsWithoutTime() {
     return !offset.isCertain() && clock.entryMillis() != 0

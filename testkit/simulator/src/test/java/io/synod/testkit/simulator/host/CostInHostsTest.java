@@ -109,15 +109,17 @@ class CostInHostsTest {
     assertThat(counts.ofGroup).isNotEmpty().noneMatch(ReconfigMessage.class::isInstance);
   }
 
-  @Test
-  void restartOfAFollowerCostsFewRounds() {
-    ScriptedHosts hosts = quiescent("multi-paxos");
-
-    hosts.restart(hosts.host(1));
-    hosts.run(15);
-
-    // Besides the rounds, it tells each peer once the results of what it has learned again.
-    assertThat(counts.ofGroup.size()).isBetween(1, 100 + 2);
+  /** The second restart gives it an epoch that the heartbeats of its peers do not name. */
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, 2", "vertical-paxos, 1"})
+  void restartOfAFollowerCostsNoRound(String variant, int peers) {
+    ScriptedHosts hosts = quiescent(variant);
+    for (int restart = 0; restart < 2; restart++) {
+      counts.clear();
+      hosts.restart(hosts.host(1));
+      hosts.run(8);
+      assertThat(counts.ofGroup.size()).isBetween(1, 25 * peers);
+    }
   }
 
   private ScriptedHosts quiescent(String variant) {

@@ -13,6 +13,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -20,6 +21,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.replication.StateComparison;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.HostContext;
+import io.synod.node.NodeCore;
 import io.synod.testkit.decorator.ForwardingEffects;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
@@ -171,6 +173,40 @@ class GroupSleepTest {
     losing.clear();
     hosts.run(30);
     assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {StoreCheckMessage.Mark.class, StoreCheckMessage.StartRecorded.class,
+      StoreCheckMessage.RunningSettings.class, NodeProgress.class})
+  void aRestartedReplicaDoesNotSleepWithoutTheAnswerOfAPeer(Class<?> lost) {
+    Set<Long> losing = new TreeSet<>();
+    ScriptedHosts hosts = losing(lost, losing);
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(15);
+    losing.add(hosts.host(2).disk().store());
+    hosts.restart(hosts.host(1));
+    hosts.run(1);
+    losing.clear();
+    hosts.run(4);
+    NodeCore restarted = hosts.replica(1).core().orElseThrow();
+    assertThat(restarted.hasMetAllPeers()).isTrue();
+    assertThat(restarted.layers().broadcast().progressOf(hosts.replica(2).run().node()))
+        .isPresent();
+  }
+
+  @Test
+  void aRestartedReplicaFetchesWhatItHasMissedFromPeersThatSleep() {
+    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
+    hosts.create();
+    hosts.stop(hosts.host(1));
+    hosts.run(1);
+    hosts.clients().finish();
+    hosts.run(5);
+    hosts.host(1).start();
+    hosts.run(3);
+    assertThat(hosts.replica(1).core().orElseThrow().report().commands())
+        .isEqualTo(hosts.replica(0).core().orElseThrow().report().commands());
   }
 
   private static ScriptedHosts losing(Class<?> kind, Set<Long> stores) {
