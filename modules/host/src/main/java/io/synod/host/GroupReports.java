@@ -28,6 +28,7 @@ final class GroupReports {
   private final Map<NodeId, Map<Long, ReplicaReport>> relayed;
   /** The status of a group asks dozens of times for each of its copies. */
   private final Map<Long, ReplicaReport> found = new LinkedHashMap<>();
+
   /** {@code reports} has the hosts that have answered, and their replicas by number. */
   GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
       Map<NodeId, Map<Long, ReplicaReport>> reports) {
