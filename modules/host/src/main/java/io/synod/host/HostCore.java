@@ -200,16 +200,19 @@ public final class HostCore {
   }
 
   private void deliver(NodeId from, HostMessage.Envelope envelope) {
-    Optional<LocalReplica> receiver = replicas.numbered(envelope.to())
-        .filter(replica -> replica.group().id().generation() == envelope.group());
-    if (receiver.isPresent() && receiver.get().isWaiting() && !HostedReplica.isUrgent(envelope)
-        && replicas.postpones(receiver.get())) {
-      return; // its sender repeats it
+    LocalReplica receiver = replicas.numbered(envelope.to()).orElse(null);
+    if (receiver != null && receiver.group().id().generation() == envelope.group()) {
+      if (receiver.isWaiting() && !HostedReplica.isUrgent(envelope)
+          && replicas.postpones(receiver)) {
+        return; // its sender repeats it
+      }
+      Optional<HostContext.Running> loop = replicas.need(receiver);
+      if (loop.isPresent() && !loop.get().isStuck()) {
+        loop.get().offer(replica -> replica.onEnvelope(from, envelope), envelope.payloadBytes());
+        return;
+      }
     }
-    receiver.flatMap(replicas::need).filter(loop -> !loop.isStuck()).ifPresentOrElse(
-            loop -> loop.offer(
-                replica -> replica.onEnvelope(from, envelope), envelope.payloadBytes()),
-            () -> send(from, new HostMessage.Missing(envelope.to(), envelope.from())));
+    send(from, new HostMessage.Missing(envelope.to(), envelope.from()));
   }
 
   private void send(NodeId host, HostMessage message) {

@@ -362,9 +362,12 @@ final class Phase2 {
 
   /** As many values as one message should contain. */
   private List<Value> valuesFrom(InstanceId from) {
-    List<Value> run = new ArrayList<>(1);
-    long bytes = 0;
     int at = head + (int) (from.number() - firstInstance);
+    if (at == values.size() - 1) {
+      return List.of(values.get(at));
+    }
+    List<Value> run = new ArrayList<>();
+    long bytes = 0;
     while (at < values.size() && run.size() < runCount && bytes < RUN_BYTES) {
       Value value = values.get(at++);
       bytes += value.size();
@@ -381,7 +384,7 @@ final class Phase2 {
   }
 
   private boolean sendable(AcceptorProgress stream) {
-    return stream.sent().next().before(next) && stream.open(InstanceId.of(firstInstance))
+    return next.minus(stream.sent()) > 1 && stream.open(InstanceId.of(firstInstance))
         && !spared.contains(stream.acceptor());
   }
 
