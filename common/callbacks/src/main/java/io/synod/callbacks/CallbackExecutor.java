@@ -59,6 +59,11 @@ public final class CallbackExecutor implements AutoCloseable {
     this.users.ifPresent(executor -> watchdog.alsoCheck(executor::check));
   }
 
+  /** Whether it has no executor of the user. */
+  public boolean hasOwnThread() {
+    return users.isEmpty();
+  }
+
   /** The watchdog of the callbacks. The caller can add other work to it. */
   public Watchdog watchdog() {
     return watchdog;

@@ -8,8 +8,8 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
+import java.util.Collections;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -72,7 +72,7 @@ public final class FollowerVoteCounter {
     ballot = phase1c.ballot();
     system = quorums.apply(phase1c.configuration());
     own = system.acceptors().indexOf(self);
-    needsPeers = own < 0 || !system.isWriteQuorum(Set.of(self));
+    needsPeers = own < 0 || !system.isWriteQuorum(Collections.singleton(self));
     votedUpTo = new long[system.acceptors().size()];
   }
 

@@ -451,7 +451,7 @@ public final class Replica implements ReplicatedStateMachine {
       own.sendPending();
       clients.sendPending();
     }
-    own.endOfTurn();
+    own.timeHasPassed();
     readService.endOfTurn();
     forwarder.flush();
   }
@@ -463,6 +463,7 @@ public final class Replica implements ReplicatedStateMachine {
     } else {
       applier.deliver(instance, value);
       progress.delivered();
+      own.timeHasPassed();
     }
     readService.onApplied();
   }

@@ -109,7 +109,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
   private CompletionStage<Outcome> submit(
       byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
     CompletionStage<Outcome> stage = add(command, way);
-    loop.wakeForCommands();
+    requests.wakeForCommand();
     return stage;
   }
 

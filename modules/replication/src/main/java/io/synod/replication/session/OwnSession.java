@@ -33,7 +33,7 @@ public final class OwnSession {
   private final long maxWaitingBytes;
   private long number = NO_SESSION;
   private boolean opening;
-  /** The commands of one turn share it. */
+  /** Commands that arrive together share it. */
   private OptionalLong deadline = OptionalLong.empty();
 
   public OwnSession(
@@ -105,7 +105,8 @@ public final class OwnSession {
     }
   }
 
-  public void endOfTurn() {
+  /** After a turn, or a call of the state machine. */
+  public void timeHasPassed() {
     deadline = OptionalLong.empty();
   }
 
@@ -143,6 +144,7 @@ public final class OwnSession {
 
   /** The table comes from a snapshot now. */
   public void restored() {
+    timeHasPassed();
     Optional.ofNullable(table.get(number)).ifPresent(commands::restored);
   }
 

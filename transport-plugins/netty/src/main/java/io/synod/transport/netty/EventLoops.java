@@ -90,6 +90,7 @@ final class EventLoops implements AutoCloseable {
     for (EventExecutor loop : group) {
       inside |= loop.inEventLoop();
     }
+    polled.ifPresent(PolledEventLoop::endDirectWrites);
     Future<?> closing = channels.close();
     polled.ifPresent(loop -> loop.end(LEAVING_SECONDS));
     if (!inside) {

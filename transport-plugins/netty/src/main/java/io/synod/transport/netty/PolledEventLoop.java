@@ -3,6 +3,7 @@ package io.synod.transport.netty;
 import io.netty.channel.ManualIoEventLoop;
 import io.synod.api.transport.Poller;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -17,8 +18,10 @@ final class PolledEventLoop extends ManualIoEventLoop implements Poller {
 
   /** Held while Netty may write to a socket or close it. */
   private final Lock sockets;
-  /** The tasks of {@link #pass} that have not run yet. Guarded by that lock. */
-  private int queued;
+  /** The tasks of {@link #pass} that have not run yet. */
+  private final AtomicInteger queued = new AtomicInteger();
+  /** Guarded by this. */
+  private boolean closing;
   /** Netty forgets a wake-up that comes before the thread blocks. */
   private volatile boolean woken;
 
@@ -49,22 +52,42 @@ final class PolledEventLoop extends ManualIoEventLoop implements Poller {
 
   /** Runs a task after all that were passed before. A flush may need no poll. Any thread. */
   void pass(Runnable task) {
-    sockets.lock();
-    try {
-      if (queued == 0 && task instanceof FlushTask flush && flush.writeDirectly()) {
-        return;
+    if (enqueueUnlessWritten(task) && task instanceof FlushTask && inEventLoop()) {
+      sockets.lock();
+      try {
+        runNonBlockingTasks(0);
+      } finally {
+        sockets.unlock();
       }
-      queued++;
+    }
+  }
+
+  /**
+   * The rest of a frame is queued under both locks, so nothing gets before it. The journal's thread
+   * must not wait while the loop reads large messages.
+   */
+  private synchronized boolean enqueueUnlessWritten(Runnable task) {
+    boolean isFree = !closing && sockets.tryLock();
+    try {
+      if (isFree && queued.get() == 0 && task instanceof FlushTask flush && flush.writeDirectly()) {
+        return false;
+      }
+      queued.incrementAndGet();
       execute(() -> {
-        queued--;
+        queued.decrementAndGet();
         task.run();
       });
-      if (task instanceof FlushTask && inEventLoop()) {
-        runNonBlockingTasks(0);
-      }
+      return true;
     } finally {
-      sockets.unlock();
+      if (isFree) {
+        sockets.unlock();
+      }
     }
+  }
+
+  /** Before a socket is closed outside a poll, because another one may get its descriptor. */
+  synchronized void endDirectWrites() {
+    closing = true;
   }
 
   @Override

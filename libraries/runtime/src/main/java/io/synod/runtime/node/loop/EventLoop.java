@@ -255,13 +255,6 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
     }
   }
 
-  /** As {@link #wake}, for commands. While earlier ones are answered, they wait for the others. */
-  public void wakeForCommands() {
-    if (!wakeUp.isAnswering() || ended) {
-      wake();
-    }
-  }
-
   /** The fence puts the new task before the read of the flag; the loop uses the opposite order. */
   private void unpark() {
     VarHandle.fullFence();

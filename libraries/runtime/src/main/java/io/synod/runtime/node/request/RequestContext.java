@@ -57,6 +57,16 @@ public final class RequestContext {
         .map(full -> new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, full));
   }
 
+  /**
+   * A command was queued. While earlier ones are answered, it waits for those that follow them. Not
+   * with an executor of the user, where its own answer need not wait for a slow callback.
+   */
+  public void wakeForCommand() {
+    if (!callbacks.hasOwnThread() || !loop.wakeUp().isAnswering() || loop.hasEnded()) {
+      loop.wake();
+    }
+  }
+
   /** Why the disk cannot take a command that has waited for the loop. */
   Optional<String> refusalByDisk(int bytes, BooleanSupplier freesSpace) {
     return limits.capacity.refusalByDisk(bytes, freesSpace);
