@@ -95,6 +95,11 @@ final class RocksBudget {
     return databases.size();
   }
 
+  /** How many of the databases can compact at the same time. */
+  int compactions() {
+    return BackgroundThreads.count(processors, databases());
+  }
+
   /** A database has taken so many bytes. Blocks while the flushes are far behind. */
   void wrote(long more) {
     if (written.addAndGet(more) < bytes / 2 / CHECKS) {

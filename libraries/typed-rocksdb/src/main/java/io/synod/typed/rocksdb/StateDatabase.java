@@ -333,8 +333,10 @@ final class StateDatabase implements SortedBytes {
       });
       compactsByItself = on;
     }
+    // One that runs goes on after they are switched off. The sweeper's own steps know their room.
+    long share = on || isCompacting() ? roomBytes / budget.compactions() : Long.MAX_VALUE;
     whileOpen(() -> {
-      pace.setBytesPerSecond(sizes.compactionRate(on ? roomBytes : Long.MAX_VALUE));
+      pace.setBytesPerSecond(sizes.compactionRate(share));
       return null;
     });
   }
