@@ -182,6 +182,7 @@ public final class Activity {
         && replication.time().isKnown() && behind().isEmpty() && peerBehind().isEmpty()
         && diagnosis.findsNothing();
     if (settled) {
+      diagnosis.check(); // commands are rejected by what it has found last
       host.pace(Pace.ASLEEP);
       setAlarm();
     }

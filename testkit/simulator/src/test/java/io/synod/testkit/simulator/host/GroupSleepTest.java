@@ -195,6 +195,20 @@ class GroupSleepTest {
         .isPresent();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aReplicaThatSleepsWithoutARoundDoesNotRememberThatItHadNoLeader(int restarted) {
+    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(15);
+    hosts.restart(hosts.host(restarted));
+    hosts.run(40);
+    for (int i = 0; i < 3; i++) {
+      assertThat(hosts.replica(i).core().orElseThrow().report().outage()).isEmpty();
+    }
+  }
+
   @Test
   void aRestartedReplicaFetchesWhatItHasMissedFromPeersThatSleep() {
     ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
