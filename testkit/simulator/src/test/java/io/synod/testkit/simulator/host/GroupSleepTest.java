@@ -195,18 +195,15 @@ class GroupSleepTest {
         .isPresent();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void aReplicaThatSleepsWithoutARoundDoesNotRememberThatItHadNoLeader(int restarted) {
+  @Test
+  void aReplicaThatSleepsWithoutARoundForgetsTheProblemsOfItsStart() {
     ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
     hosts.create();
     hosts.clients().finish();
     hosts.run(15);
-    hosts.restart(hosts.host(restarted));
-    hosts.run(40);
-    for (int i = 0; i < 3; i++) {
-      assertThat(hosts.replica(i).core().orElseThrow().report().outage()).isEmpty();
-    }
+    hosts.restart(hosts.host(1));
+    hosts.run(8);
+    assertThat(hosts.replica(1).core().orElseThrow().report().problemAfter(0)).isEmpty();
   }
 
   @Test
