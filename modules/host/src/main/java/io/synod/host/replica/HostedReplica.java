@@ -131,7 +131,9 @@ public final class HostedReplica implements MessageHandler {
     }
     return peers.named(to).map(peer -> {
       Urgency urgency = Urgency.of(message);
-      if (urgency != Urgency.ROUTINE && peer.isReachable(host.liveness())) {
+      // The last answer of an introduction leaves after the turn in which the replica fell asleep.
+      boolean isLast = urgency == Urgency.INTRODUCTION && activity.isAsleep();
+      if (urgency != Urgency.ROUTINE && !isLast && peer.isReachable(host.liveness())) {
         waking.on(urgency);
         if (!(message instanceof RegisterMessage.Reply
             || message instanceof BroadcastMessage.Decided)) { // nothing answers these
