@@ -1,6 +1,8 @@
 package io.synod.replication.session;
 
 import io.synod.api.replication.Outcome;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * The answers of all sessions that are kept for retries, in the order in which the log decided
@@ -9,28 +11,41 @@ import io.synod.api.replication.Outcome;
  */
 final class ResultCache {
   private static final String DROPPED = "it was dropped, as too many results were kept for retries";
+  private static final int LONGEST_RUN = 128;
 
-  /** The element before the oldest and after the newest answer. */
-  private final Kept end = new Kept(0, null);
-  /** The oldest answer that may still have a result; no older one has. */
-  private Kept oldestFull = end;
+  /** The element before the oldest and after the newest run. */
+  private final Run end = new Run(0, 0);
+  /** The oldest run that may still have a result; no older one has. */
+  private Run oldestFull = end;
   private long bytes;
   private int count;
 
-  /** One answer, linked to the ones decided before and after it. */
-  static final class Kept {
+  /**
+   * Answers of one session that were decided one after the other, as most of a batch are. It is
+   * linked to the runs before and after it, and has at least one answer.
+   */
+  static final class Run {
     private final long session;
-    private Outcome outcome;
-    private Kept older = this;
-    private Kept newer = this;
+    private final Outcome[] outcomes;
+    /** The answers are at these indexes, without the second. */
+    private int from;
+    private int to;
+    /** The answers before this index have no result any more. */
+    private int firstFull;
+    private Run older = this;
+    private Run newer = this;
 
-    private Kept(long session, Outcome outcome) {
+    private Run(long session, int capacity) {
       this.session = session;
-      this.outcome = outcome;
+      this.outcomes = new Outcome[capacity];
     }
 
-    Outcome outcome() {
-      return outcome;
+    int size() {
+      return to - from;
+    }
+
+    List<Outcome> outcomes() {
+      return Arrays.asList(outcomes).subList(from, to);
     }
   }
 
@@ -39,31 +54,48 @@ final class ResultCache {
     void answer(long session, Outcome outcome);
   }
 
-  Kept add(long session, Outcome outcome) {
-    Kept kept = new Kept(session, outcome);
-    kept.older = end.older;
-    kept.newer = end;
-    end.older.newer = kept;
-    end.older = kept;
-    if (oldestFull == end) {
-      oldestFull = kept;
+  /** Returns the run that has the answer. */
+  Run add(long session, Outcome outcome) {
+    Run run = end.older;
+    if (run.session != session || run.to == run.outcomes.length) {
+      int before = run.session == session ? run.size() : 0;
+      run = new Run(session, Math.min(LONGEST_RUN, 2 * before + 1));
+      run.older = end.older;
+      run.newer = end;
+      end.older.newer = run;
+      end.older = run;
     }
+    if (oldestFull == end) {
+      oldestFull = run;
+    }
+    run.outcomes[run.to++] = outcome;
     bytes += size(outcome);
     count++;
-    return kept;
+    return run;
   }
 
-  void remove(Kept kept) {
-    if (oldestFull == kept) {
-      oldestFull = kept.newer;
+  /** Removes so many of the first answers of that run. */
+  void remove(Run run, int answers) {
+    for (int i = 0; i < answers; i++) {
+      bytes -= size(run.outcomes[run.from]);
+      run.outcomes[run.from++] = null;
     }
-    kept.older.newer = kept.newer;
-    kept.newer.older = kept.older;
-    // A removed answer in the old generation would keep all later ones alive in young collections.
-    kept.newer = kept;
-    kept.older = kept;
-    bytes -= size(kept.outcome);
-    count--;
+    count -= answers;
+    run.firstFull = Math.max(run.firstFull, run.from);
+    if (run.size() == 0) {
+      unlink(run);
+    }
+  }
+
+  private void unlink(Run run) {
+    if (oldestFull == run) {
+      oldestFull = run.newer;
+    }
+    run.older.newer = run.newer;
+    run.newer.older = run.older;
+    // A removed run in the old generation would keep all later ones alive in young collections.
+    run.newer = run;
+    run.older = run;
   }
 
   /**
@@ -71,11 +103,14 @@ final class ResultCache {
    */
   void limit(long max) {
     while (bytes > max) {
-      Outcome full = oldestFull.outcome;
-      Outcome empty = withoutContent(full);
-      bytes -= size(full) - size(empty);
-      oldestFull.outcome = empty;
-      oldestFull = oldestFull.newer;
+      if (oldestFull.firstFull == oldestFull.to) {
+        oldestFull = oldestFull.newer;
+      } else {
+        Outcome full = oldestFull.outcomes[oldestFull.firstFull];
+        Outcome empty = withoutContent(full);
+        bytes -= size(full) - size(empty);
+        oldestFull.outcomes[oldestFull.firstFull++] = empty;
+      }
     }
   }
 
@@ -84,8 +119,10 @@ final class ResultCache {
   }
 
   void forEach(Visitor visitor) {
-    for (Kept kept = end.newer; kept != end; kept = kept.newer) {
-      visitor.answer(kept.session, kept.outcome);
+    for (Run run = end.newer; run != end; run = run.newer) {
+      for (int i = run.from; i < run.to; i++) {
+        visitor.answer(run.session, run.outcomes[i]);
+      }
     }
   }
 

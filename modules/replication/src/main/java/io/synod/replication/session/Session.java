@@ -2,6 +2,7 @@ package io.synod.replication.session;
 
 import io.synod.api.replication.Outcome;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -14,7 +15,9 @@ public final class Session {
 
   private final long number;
   private final ResultCache all;
-  private final ArrayDeque<ResultCache.Kept> answers = new ArrayDeque<>(1);
+  private final ArrayDeque<ResultCache.Run> runs = new ArrayDeque<>(1);
+  /** The number of answers in them. */
+  private int kept;
   private long last;
   private long lastActive;
 
@@ -48,7 +51,7 @@ public final class Session {
   }
 
   public boolean isNext(long sequence) {
-    return sequence == last + 1 && answers.size() < MAX_UNANSWERED;
+    return sequence == last + 1 && kept < MAX_UNANSWERED;
   }
 
   /** The next command was applied or rejected. */
@@ -59,48 +62,55 @@ public final class Session {
 
   /** Adds the next kept answer; the last one belongs to command {@link #last}. */
   void keep(Outcome outcome) {
-    answers.add(all.add(number, outcome));
+    ResultCache.Run run = all.add(number, outcome);
+    if (run != runs.peekLast()) {
+      runs.add(run);
+    }
+    kept++;
   }
 
   int kept() {
-    return answers.size();
+    return kept;
   }
 
   /** The answer to an earlier command, or null if it was deleted because the client has it. */
   public Outcome kept(long sequence) {
-    long first = last - answers.size() + 1;
+    long first = last - kept + 1;
     if (sequence < first || sequence > last) {
       return null;
     }
-    if (sequence == last) {
-      return answers.peekLast().outcome();
-    }
-    long at = first;
-    for (ResultCache.Kept kept : answers) {
-      if (at++ == sequence) {
-        return kept.outcome();
+    long before = last;
+    for (Iterator<ResultCache.Run> older = runs.descendingIterator(); ; ) {
+      ResultCache.Run run = older.next();
+      before -= run.size();
+      if (sequence > before) {
+        return run.outcomes().get((int) (sequence - before - 1));
       }
     }
-    return null;
   }
 
   /** The kept answers from that command on, in order; none if that one's is not kept. */
   List<Outcome> keptFrom(long sequence) {
-    long first = last - answers.size() + 1;
+    long first = last - kept + 1;
     return sequence < first ? List.of()
-        : answers.stream().skip(sequence - first).map(ResultCache.Kept::outcome).toList();
+        : runs.stream().flatMap(run -> run.outcomes().stream()).skip(sequence - first).toList();
   }
 
   /** The client has received all answers below this one. */
   public void answered(long below) {
-    while (!answers.isEmpty() && last - answers.size() + 1 < below) {
-      all.remove(answers.poll());
+    while (kept > 0 && last - kept + 1 < below) {
+      ResultCache.Run oldest = runs.getFirst();
+      int answers = (int) Math.min(oldest.size(), below - (last - kept + 1));
+      all.remove(oldest, answers);
+      kept -= answers;
+      if (oldest.size() == 0) {
+        runs.remove();
+      }
     }
   }
 
   /** Deletes all answers, because the session is closed. */
   void close() {
-    answers.forEach(all::remove);
-    answers.clear();
+    answered(last + 1);
   }
 }

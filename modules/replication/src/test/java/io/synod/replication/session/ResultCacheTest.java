@@ -14,11 +14,11 @@ class ResultCacheTest {
   @Test
   void removedAnswerKeepsNoLaterOneAlive() {
     ResultCache cache = new ResultCache();
-    ResultCache.Kept first = cache.add(1, ANSWER);
-    WeakReference<ResultCache.Kept> second = new WeakReference<>(cache.add(1, ANSWER));
+    ResultCache.Run first = cache.add(1, ANSWER);
+    WeakReference<ResultCache.Run> second = new WeakReference<>(cache.add(1, ANSWER));
 
-    cache.remove(first);
-    cache.remove(second.get());
+    cache.remove(first, 1);
+    cache.remove(second.get(), 1);
     System.gc();
 
     assertThat(second.get()).isNull();
