@@ -22,6 +22,6 @@ class ResultCacheTest {
     System.gc();
 
     assertThat(second.get()).isNull();
-    assertThat(first.outcome()).isSameAs(ANSWER);
+    assertThat(first.outcomes()).isEmpty();
   }
 }
