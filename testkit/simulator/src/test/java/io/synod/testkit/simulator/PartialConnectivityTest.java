@@ -21,7 +21,7 @@ class PartialConnectivityTest {
 
   private final Variants variants = new Variants();
 
-  /** What the hub applies from two seconds after the cut on, and who knows it as the leader. */
+  /** What the hub applies from two seconds after the cut on, and how many know the leader. */
   private record Seen(long applied, long followers) {}
 
   private Seen cut(String election, PartitionPattern pattern) {
@@ -33,7 +33,11 @@ class PartialConnectivityTest {
     long before = hub.applied();
     run.goOn(A_WHILE);
     assertThat(run.violations()).isEmpty();
-    long followers = run.nodes().stream().filter(node -> node.trusts(hub.id())).count();
+    // In a chain, each of the three inner nodes reaches a majority.
+    long followers = run.nodes().stream()
+        .filter(leader -> pattern == PartitionPattern.CHAINED || leader.equals(hub))
+        .mapToLong(leader -> run.nodes().stream().filter(node -> node.trusts(leader.id())).count())
+        .max().orElseThrow();
     return new Seen(hub.applied() - before, followers);
   }
 
