@@ -2,7 +2,10 @@ package io.synod.api.transport;
 
 import io.synod.api.model.NodeId;
 
-/** Two processes call under one name. See {@link Transport#nameClash}. */
+/**
+ * Two processes call under one name. A transport reports that in {@link Transport#nameClash}. Any
+ * thread may call the methods, which do not block. The wording of the texts may change.
+ */
 public enum NameClash {
   /** The peer refuses this process. */
   OWN_NAME(" is connected to another process named ", ", and refuses this one. Give this one its"

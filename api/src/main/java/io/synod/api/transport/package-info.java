@@ -5,7 +5,7 @@
  */
 @Internal(except = {
     ClientReceiver.class, ClientTransport.class, ForwardingTransport.class, MessageCodec.class,
-    PeerAddress.class, Poller.class, Transport.class, TransportException.class
+    NameClash.class, PeerAddress.class, Poller.class, Transport.class, TransportException.class
 })
 package io.synod.api.transport;
 
