@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class CallerFutures {
   private static final long BASE_SIZE = 64;
+  /** Each idle replica of a host keeps an empty batch. */
+  private static final int MOST_EXPECTED = 32;
 
   private final CallbackExecutor callbacks;
   private final EventLoop loop;
@@ -76,7 +78,7 @@ public final class CallerFutures {
       return;
     }
     Batch full = batch;
-    batch = new Batch(full.size());
+    batch = new Batch(Math.min(full.size(), MOST_EXPECTED));
     waiting.addAndGet(full.bytes);
     callbacks.run(loop.wakeUp().after(full));
   }
