@@ -31,6 +31,7 @@ final class HostRecovery {
   private static final long MAX = 120 * EventSimulator.SECOND;
   private static final long LOOK = EventSimulator.SECOND;
 
+  private static final int LAST_LOOKS = 20;
   /** Longer than a replica that is awake stays silent. */
   private static final long QUIET = 2 * EventSimulator.SECOND;
 
@@ -68,7 +69,7 @@ final class HostRecovery {
       boolean quiet = world.simulator.now() - lastBusy >= QUIET;
       boolean late = world.simulator.now() >= deadline;
       boolean mayEnd = quiet || !world.simulator.checks(Aspect.COST) && late;
-      Optional<String> problem = quiet || late ? problem() : Optional.empty();
+      Optional<String> problem = quiet ? problem() : late ? lastingProblem() : Optional.empty();
       if (mayEnd && problem.isEmpty()) {
         return !world.hasEnded();
       } else if (late) {
@@ -78,6 +79,14 @@ final class HostRecovery {
       }
     }
     return false;
+  }
+
+  /** A group that goes on deciding has moments in which its followers lack the last decision. */
+  private Optional<String> lastingProblem() {
+    for (int looks = 0; looks < LAST_LOOKS && problem().isPresent(); looks++) {
+      world.runFor(LOOK / LAST_LOOKS);
+    }
+    return problem();
   }
 
   private Optional<String> problem() {
