@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +29,6 @@ public final class ClosedLoop extends Traffic {
         daemon.setDaemon(true);
         return daemon;
       });
-  private final CountDownLatch ended;
-  private volatile boolean ending;
   /** Commands wait for it. */
   private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
   private Duration think = Duration.ZERO;
@@ -44,9 +41,8 @@ public final class ClosedLoop extends Traffic {
    */
   public ClosedLoop(
       Function<byte[], ? extends CompletionStage<?>> sender, int outstanding, int payload) {
-    super(sender, payload);
+    super(sender, outstanding, payload);
     this.outstanding = outstanding;
-    this.ended = new CountDownLatch(outstanding);
   }
 
   /** Sends commands to these nodes in turn. */
@@ -125,29 +121,23 @@ public final class ClosedLoop extends Traffic {
 
   @Override
   void checkRunning() {
-    if (ended.getCount() == 0) {
+    if (!hasCallers()) {
       throw new IllegalStateException("the load ended unexpectedly");
     }
   }
 
   @Override
   public void close() {
-    ending = true;
-    try {
-      ended.await(1, TimeUnit.MINUTES);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      later.shutdownNow();
-    }
+    super.close();
+    later.shutdownNow();
   }
 
   private final class Slot {
     private long sentAt;
 
     void next() {
-      if (ending) {
-        ended.countDown();
+      if (isEnding()) {
+        callerEnded();
       } else if (gate.isDone()) {
         sentAt = System.nanoTime();
         send().thenAccept(this::answered);

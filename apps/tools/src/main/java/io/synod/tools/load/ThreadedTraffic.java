@@ -1,21 +1,16 @@
 package io.synod.tools.load;
 
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A load that sends from threads of its own, and never from those of the system. */
 abstract class ThreadedTraffic extends Traffic {
   private final int threads;
-  private final CountDownLatch ended;
-  private volatile boolean ending;
   private volatile Throwable failure;
 
   ThreadedTraffic(Function<byte[], ? extends CompletionStage<?>> sender, int threads, int payload) {
-    super(sender, payload);
+    super(sender, threads, payload);
     this.threads = threads;
-    this.ended = new CountDownLatch(threads);
   }
 
   /** Blocks until it is time for a command, and sends it. Each thread repeats this. */
@@ -36,14 +31,14 @@ abstract class ThreadedTraffic extends Traffic {
 
   private void sendAll() {
     try {
-      while (!ending) {
+      while (!isEnding()) {
         sendNext();
       }
       awaitAnswers();
     } catch (InterruptedException | RuntimeException | Error e) {
       failure = e;
     } finally {
-      ended.countDown();
+      callerEnded();
     }
   }
 
@@ -51,17 +46,6 @@ abstract class ThreadedTraffic extends Traffic {
   void checkRunning() {
     if (failure != null) {
       throw new IllegalStateException("the load ended unexpectedly", failure);
-    }
-  }
-
-  /** Interrupts no thread, because that could close a channel of the system. */
-  @Override
-  public void close() {
-    ending = true;
-    try {
-      ended.await(1, TimeUnit.MINUTES);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -5,6 +5,7 @@ import io.synod.api.replication.ReadOutcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +30,12 @@ public abstract class Traffic implements AutoCloseable {
   private final Recorder nanos = new Recorder(TimeUnit.MINUTES.toNanos(10), THREE_DIGITS);
   private final LongAdder failed = new LongAdder();
   private final LongestGap longestGap = new LongestGap();
+  private final CountDownLatch ended;
+  private volatile boolean ending;
 
-  Traffic(Function<byte[], ? extends CompletionStage<?>> sender, int payload) {
+  /** Each of the {@code callers} sends commands until {@link #isEnding}. */
+  Traffic(Function<byte[], ? extends CompletionStage<?>> sender, int callers, int payload) {
+    this.ended = new CountDownLatch(callers);
     this.sender = sender;
     this.payload = payload;
   }
@@ -38,9 +43,31 @@ public abstract class Traffic implements AutoCloseable {
   /** Sends the first commands. The caller measures each step, and closes this load. */
   public abstract Traffic begin();
 
-  /** Sends nothing more, and waits up to a minute for the last answers. */
+  /**
+   * Sends nothing more, and waits up to a minute for the last answers. Interrupts no caller,
+   * because that could close a channel of the system.
+   */
   @Override
-  public abstract void close();
+  public void close() {
+    ending = true;
+    try {
+      ended.await(1, TimeUnit.MINUTES);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  final boolean isEnding() {
+    return ending;
+  }
+
+  final void callerEnded() {
+    ended.countDown();
+  }
+
+  final boolean hasCallers() {
+    return ended.getCount() > 0;
+  }
 
   /** Throws if this load sends no more, because a measurement would blame the system. */
   abstract void checkRunning();
