@@ -110,12 +110,17 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
 
   /** The member with that id, if there is one. */
   public Optional<Member> member(NodeId id) {
+    return Optional.ofNullable(memberOrNull(id));
+  }
+
+  /** Allocates nothing, because each vote asks. */
+  private Member memberOrNull(NodeId id) {
     for (int i = 0; i < members.size(); i++) {
       if (members.get(i).id().equals(id)) {
-        return Optional.of(members.get(i));
+        return members.get(i);
       }
     }
-    return Optional.empty();
+    return null;
   }
 
   /** The ids of the members that vote, in order. */
@@ -173,13 +178,8 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
    * @param firstStore whether the store is known to be the first under its id
    */
   public boolean votes(NodeId id, Incarnation incarnation, boolean firstStore) {
-    for (int i = 0; i < members.size(); i++) { // without objects, because each vote asks
-      Member member = members.get(i);
-      if (member.id().equals(id)) {
-        return member.role().votes() && member.isStore(incarnation, firstStore);
-      }
-    }
-    return false;
+    Member member = memberOrNull(id);
+    return member != null && member.role().votes() && member.isStore(incarnation, firstStore);
   }
 
   /**
