@@ -3,6 +3,7 @@ package io.synod.transport.netty;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.synod.api.message.Message;
+import io.synod.api.storage.Journal;
 import io.synod.api.transport.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,10 +35,7 @@ final class BatchEncoder {
     if (message != last) {
       forget();
       parts = codec.encodeInParts(message);
-      length = 0;
-      for (int i = 0; i < parts.size(); i++) {
-        length += parts.get(i).remaining();
-      }
+      length = Journal.length(parts);
       last = message;
     }
     return length;
