@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
@@ -88,6 +89,13 @@ final class StateDatabase implements SortedBytes {
   }
 
   StateDatabase(Path directory, RocksBudget budget) throws IOException {
+    this(directory, budget, rate -> new RateLimiter(rate, RateLimiter.DEFAULT_REFILL_PERIOD_MICROS,
+        RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.READS_ONLY));
+  }
+
+  /** {@code limiter} gets the first pace of the compactions. The database closes its result. */
+  StateDatabase(Path directory, RocksBudget budget, LongFunction<RateLimiter> limiter)
+      throws IOException {
     this.budget = budget;
     this.directory = directory;
     this.sizes = FileSizes.onDisk(directory.toFile().getTotalSpace());
@@ -98,9 +106,7 @@ final class StateDatabase implements SortedBytes {
           .setExclusiveManualCompaction(false).setBottommostLevelCompaction(
               CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
       toLastLevel.setCanceled(false); // only a flag that exists before a compaction can end it
-      pace = own(new RateLimiter(sizes.compactionRate(directory.toFile().getUsableSpace() / 2),
-          RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS,
-          RateLimiterMode.READS_ONLY));
+      pace = own(limiter.apply(sizes.compactionRate(directory.toFile().getUsableSpace() / 2)));
       withoutLog = own(new WriteOptions().setDisableWAL(true));
       rocks = own(RocksDB.open(options(), directory.toString()));
       opened = true;
@@ -339,11 +345,6 @@ final class StateDatabase implements SortedBytes {
       pace.setBytesPerSecond(sizes.compactionRate(share));
       return null;
     });
-  }
-
-  /** The bytes that RocksDB may rewrite in a second without being asked. */
-  long ownCompactionRate() {
-    return compactsByItself ? pace.getBytesPerSecond() : 0;
   }
 
   void deleteRange(byte[] from, byte[] to) {
