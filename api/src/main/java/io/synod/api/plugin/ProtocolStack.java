@@ -27,10 +27,4 @@ public record ProtocolStack(
     Function<Configuration, QuorumSystem> quorums,
     ConfigurationSource configurations, LocalAcceptor acceptor, RoundBasedRegister register,
     RoundBasedConsensus consensus, WeakLeaderElection election, TotalOrderBroadcast broadcast,
-    StateMachine machine, Snapshots snapshots) {
-  /** The same layers as the parts above them see them. The layers keep what they were made with. */
-  public ProtocolStack with(NodeContext outerContext, WeakLeaderElection outerElection) {
-    return new ProtocolStack(outerContext, stable, durable, quorums, configurations, acceptor,
-        register, consensus, outerElection, broadcast, machine, snapshots);
-  }
-}
+    StateMachine machine, Snapshots snapshots) {}

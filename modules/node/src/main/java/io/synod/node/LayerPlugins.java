@@ -54,4 +54,12 @@ public record LayerPlugins(
         context, this.register.stable(), inputs.durable(), quorums, configurations, acceptor,
         register, consensus, election, broadcast, inputs.machine(), snapshots);
   }
+
+  /** The same layers as the parts above them see them. The layers keep what they were made with. */
+  public static ProtocolStack seenWith(
+      ProtocolStack layers, NodeContext context, WeakLeaderElection election) {
+    return new ProtocolStack(context, layers.stable(), layers.durable(), layers.quorums(),
+        layers.configurations(), layers.acceptor(), layers.register(), layers.consensus(),
+        election, layers.broadcast(), layers.machine(), layers.snapshots());
+  }
 }

@@ -92,7 +92,7 @@ public final class NodeCore implements MessageHandler {
     NodeContext context = selected.context();
     FailureDetector detector = FailureDetector.of(context, selected.broadcast());
     CommonElection election = new CommonElection(context, selected.election(), detector, questions);
-    layers = selected.with(context, election);
+    layers = LayerPlugins.seenWith(selected, context, election);
     plugins = PluginHost.of(context);
     links = LinkWatch.ofNode(context);
     replication =

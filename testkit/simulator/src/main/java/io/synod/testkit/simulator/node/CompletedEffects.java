@@ -5,6 +5,7 @@ import io.synod.api.effect.Links;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.LayerPlugins;
 import io.synod.node.plugin.PluginHost;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.testkit.decorator.ForwardingEffects;
@@ -28,7 +29,7 @@ public final class CompletedEffects extends ForwardingEffects {
 
   /** For the node above these layers; they keep the wrapper. */
   static ProtocolStack in(ProtocolStack layers) {
-    return layers.with(in(layers.context()), layers.election());
+    return LayerPlugins.seenWith(layers, in(layers.context()), layers.election());
   }
 
   @Override
