@@ -117,18 +117,26 @@ public final class ComparisonReport {
     return Row.column(rounds, "failed").stream().mapToLong(Double::longValue).sum();
   }
 
-  /** Each figure has its own best system. Those of an overloaded one mean nothing. */
+  /**
+   * Each figure has its own best system. Those of an overloaded one mean nothing, so a load that
+   * only others can bear has a row without ratios.
+   */
   private static Optional<Row> againstBest(Load load, Map<String, List<Row>> systems) {
     Map<String, List<Row>> others = new LinkedHashMap<>(systems);
-    others.values().removeIf(rounds -> isOverloaded(rounds) || median(rounds, "throughput") == 0);
     List<Row> own = others.remove(SynodSystem.NAME);
+    others.values().removeIf(rounds -> !keepsUp(rounds));
     if (own == null || others.isEmpty()) {
       return Optional.empty();
     }
-    BiFunction<String, BinaryOperator<Double>, Double> ratio = (name, better) -> median(own, name)
-        / others.values().stream().map(rounds -> median(rounds, name)).reduce(better).orElseThrow();
-    return Optional.of(about(load, new Row())
-        .put("throughput", "throughput", ratio.apply("throughput", Math::max))
+    BiFunction<String, BinaryOperator<Double>, Double> ratio = (name, better) ->
+        !keepsUp(own) ? null : median(own, name) / others.values().stream()
+            .map(rounds -> median(rounds, name)).reduce(better).orElseThrow();
+    Row row = about(load, new Row()).put("overloaded", isOverloaded(own))
+        .put("throughput", "throughput", ratio.apply("throughput", Math::max));
+    if (!keepsUp(own)) {
+      row.as(isOverloaded(own) ? "overloaded" : "no answers");
+    }
+    return Optional.of(row
         .put("p50", "median latency", ratio.apply("p50", Math::min))
         .put("p99", "p99 latency", ratio.apply("p99", Math::min))
         .put("cpu", "processor time", ratio.apply("cpu", Math::min))
@@ -209,6 +217,10 @@ public final class ComparisonReport {
 
   private boolean hasAnswers(Load load, String system) {
     return !rounds(load, system).isEmpty() && median(rounds(load, system), "throughput") > 0;
+  }
+
+  private static boolean keepsUp(List<Row> rounds) {
+    return !isOverloaded(rounds) && median(rounds, "throughput") > 0;
   }
 
   private static boolean isLevel(List<Row> rounds) {

@@ -61,6 +61,16 @@ class ComparisonReportTest {
   }
 
   @Test
+  void aLoadThatOverloadsOnlySynodIsAmongTheRatios() throws IOException {
+    results.add("synod", RATE, round(500, 1e6, 1e6, 10).put("overloaded", true));
+    results.add("other", RATE, round(1_000, 10, 10, 10));
+    assertThat(written(false)).containsPattern("(?s)best other system:.* overloaded +- +- +- ");
+    JsonNode ratios = new ObjectMapper().readTree(written(true)).at("/ratioToBestOther/0");
+    assertThat(ratios.get("overloaded").asBoolean()).isTrue();
+    assertThat(ratios.hasNonNull("throughput")).isFalse();
+  }
+
+  @Test
   void aSystemThatWasNotLevelInOneRoundIsNamed() throws IOException {
     results.add("synod", THREADS, round(1, 1, 1, 1));
     results.add("cold", THREADS, round(1, 1, 1, 1));
