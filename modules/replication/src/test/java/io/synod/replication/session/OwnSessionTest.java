@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The session of the node: opened on demand, limited, and replaced after it has expired. */
 class OwnSessionTest {
@@ -115,6 +116,33 @@ class OwnSessionTest {
     harness.advance(context.settings().get(ReplicationSettings.REQUEST_TIMEOUT).toMillis());
     assertThat(outcomes).containsExactly(Outcome.Indeterminate.class, Outcome.Rejected.class);
     assertThat(replica.waiting()).as("what was sent may yet have effect").isEqualTo(1);
+  }
+
+  @Test
+  void aCommandAfterATurnHasItsOwnDeadline() throws Throwable {
+    assertNewDeadlineAfter(replica::endOfTurn);
+  }
+
+  @Test
+  void aCommandAfterADeliveryHasItsOwnDeadline() throws Throwable {
+    assertNewDeadlineAfter(() -> decide(0));
+  }
+
+  @Test
+  void aCommandAfterARestoreHasItsOwnDeadline() throws Throwable {
+    assertNewDeadlineAfter(() -> install(Batch.encode(0, List.of())));
+  }
+
+  private void assertNewDeadlineAfter(Executable slowWork) throws Throwable {
+    long half = context.settings().get(ReplicationSettings.REQUEST_TIMEOUT).toMillis() / 2;
+    submit("a");
+    harness.advance(half);
+    slowWork.execute();
+    submit("b");
+    harness.advance(half);
+    assertThat(outcomes).hasSize(1);
+    harness.advance(half);
+    assertThat(outcomes).hasSize(2);
   }
 
   @Test
