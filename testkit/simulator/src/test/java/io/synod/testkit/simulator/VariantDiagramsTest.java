@@ -148,7 +148,9 @@ class VariantDiagramsTest {
         scene == Scene.MEMBERS && VariantTraits.of(new Variants().named(variant)).hasPassive();
     List<TraceEvent> events = longChange ? onlyTheChange(trace) : trace;
 
-    Diagram diagram = Diagram.of(events, range(scene, events)).title(variant + ": " + scene.title);
+    boolean idleWitness = scene == Scene.COMMAND && variant.equals(Variants.WITNESS);
+    DiagramRange range = range(scene, events, idleWitness ? witnessRests(events) : BEGIN);
+    Diagram diagram = Diagram.of(events, range).title(variant + ": " + scene.title);
     String picture = (scene == Scene.COMMAND ? diagram : diagram.withoutCommands()).svg();
 
     if (scene == Scene.MEMBERS) {
@@ -201,7 +203,14 @@ class VariantDiagramsTest {
         .faults(EnumSet.noneOf(FaultKind.class)).observe(play).script(play, false);
   }
 
-  private static DiagramRange range(Scene scene, List<TraceEvent> events) {
+  /** The witness also votes for a while if the first phase 1 had to be repeated. */
+  private static long witnessRests(List<TraceEvent> events) {
+    return all(events, TraceEvent.Sent.class)
+        .filter(each -> each.peer().equals("d1") && each.content().type().equals("Accept"))
+        .mapToLong(TraceEvent::at).max().orElse(BEGIN);
+  }
+
+  private static DiagramRange range(Scene scene, List<TraceEvent> events, long commandAfter) {
     return switch (scene) {
       case COMMAND -> {
         if (events.stream().noneMatch(TraceEvent.Invoked.class::isInstance)) {
@@ -209,6 +218,7 @@ class VariantDiagramsTest {
         }
         TraceEvent.Acknowledged answer = all(events, TraceEvent.Acknowledged.class)
             .filter(each -> each.instance() != null && isAlone(events, each))
+            .filter(each -> invoked(events, each) > commandAfter)
             .findFirst().orElseThrow();
         yield DiagramRange.between(invoked(events, answer), known(events, answer.instance()));
       }
