@@ -19,6 +19,7 @@ final class DiskWatch {
   /** Since the last question, in time in which this host ran. */
   private long waited;
   private boolean asking;
+  private boolean counting;
   /** The time of the recent late answers. With nothing to write, a slow disk answers at once. */
   private long late;
   private long warnsFor;
@@ -32,7 +33,20 @@ final class DiskWatch {
     return asking && waited >= HANGS_NANOS;
   }
 
+  /** The wait counts only behind what waits for the loop, because the answer may be there. */
   void tick(long intervalNanos) {
+    if (!asking) {
+      count(intervalNanos);
+    } else if (!counting) {
+      counting = true;
+      context.environment().post(() -> {
+        counting = false;
+        count(intervalNanos);
+      });
+    }
+  }
+
+  private void count(long intervalNanos) {
     boolean hung = hangs();
     waited += intervalNanos;
     boolean isSlow = asking && waited >= Durations.WATCH && late + waited >= SLOW_NANOS;
