@@ -122,7 +122,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
                   .toList()),
           config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
           this));
-      this.parts = new ReplicaParts(config, inputs, store, client.access());
+      this.parts = new ReplicaParts(config, inputs, store, client.access(), loop);
       parts.certificate().offeredTo(transport);
       this.clients = newClients();
       this.groups = new AllGroups(this);

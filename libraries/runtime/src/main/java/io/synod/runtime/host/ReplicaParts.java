@@ -23,6 +23,7 @@ import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.HostBudget;
 import io.synod.runtime.node.io.NodeBudget;
+import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopPool;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.HeapWatch;
@@ -72,7 +73,8 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final Map<Long, GroupBackup> backups = new ConcurrentHashMap<>();
   private final Set<GroupId> unrestored = ConcurrentHashMap.newKeySet();
 
-  ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store, ClusterAccess client) {
+  ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store, ClusterAccess client,
+      EventLoop host) {
     String name = "synod-" + config.node();
     this.inputs = inputs;
     this.store = store;
@@ -82,7 +84,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     this.queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     this.certificate = new CertificateWatch(config);
     this.warnings = new WarningBudget(config.node());
-    this.pool = new LoopPool(name);
+    this.pool = new LoopPool(name, host);
     this.callbacks = new CallbackExecutor("host " + config.node(), name, inputs.executor());
     this.background = spareThreads(BACKGROUND_THREADS, name + "-files");
     this.surveys = spareThreads(1, name + "-surveys");

@@ -311,6 +311,11 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
     }
   }
 
+  /** Whether more tasks wait than one turn takes. May be called on any thread. */
+  boolean isBehind() {
+    return queue.size() > TASKS_A_TURN;
+  }
+
   boolean hasWork() {
     return !queue.isEmpty() || turn.pending() || stopping;
   }

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * A few threads for the loops of many nodes. A loop with work gets one turn, and then queues behind
@@ -35,13 +36,13 @@ public final class LoopPool implements AutoCloseable {
   private final RoundQueue rounds;
   private final Outlet outlet;
 
-  /** {@code name} begins the names of the threads. */
+  /** {@code name} begins the names of the threads. {@code host} carries the loops' messages. */
   @SuppressWarnings("FutureReturnValueIgnored") // resizing does not fail
-  public LoopPool(String name) {
-    threads = new ThreadPoolExecutor(size, size + MAX_MORE, SPARE_SECONDS, TimeUnit.SECONDS,
+  public LoopPool(String name, EventLoop host) {
+    threads = new ThreadPoolExecutor(size, size, SPARE_SECONDS, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
         new ThreadPoolExecutor.DiscardPolicy());
-    rounds = new RoundQueue(threads);
+    rounds = new RoundQueue(threads, task -> host.post(task::run), host::isBehind);
     outlet = new Outlet(threads);
     alarms = new ScheduledThreadPoolExecutor(1, task -> {
       Thread thread = new Thread(task, name + "-timers");
@@ -52,9 +53,20 @@ public final class LoopPool implements AutoCloseable {
     alarms.scheduleWithFixedDelay(this::resize, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /**
+   * A pause of the JVM makes all turns look long. The threads that it adds must end also while
+   * there is work for them, or they would leave the loop of the host no processor time.
+   */
   private void resize() {
-    long held = workers.stream().filter(Worker::isHeld).count();
-    threads.setCorePoolSize(size + (int) Math.min(held, MAX_MORE));
+    int needed = sizeWith(Worker::isHeld);
+    int allowed = Math.max(needed, sizeWith(worker -> worker.isHeld() || worker.waitsInTurn()));
+    threads.setMaximumPoolSize(Math.max(allowed, threads.getCorePoolSize()));
+    threads.setCorePoolSize(needed);
+    threads.setMaximumPoolSize(allowed);
+  }
+
+  private int sizeWith(Predicate<Worker> replaced) {
+    return size + (int) Math.min(workers.stream().filter(replaced).count(), MAX_MORE);
   }
 
   /** For how long the present turn of a loop of a pool has run; 0 if there is none. Any thread. */
@@ -109,8 +121,12 @@ public final class LoopPool implements AutoCloseable {
     }
 
     boolean isHeld() {
-      boolean waits = getState() == State.WAITING || getState() == State.TIMED_WAITING;
-      return busyNanos() >= (waits ? WAITING_NANOS : RUNNING_NANOS);
+      return busyNanos() >= (waitsInTurn() ? WAITING_NANOS : RUNNING_NANOS);
+    }
+
+    boolean waitsInTurn() {
+      return busySince != IDLE
+          && (getState() == State.WAITING || getState() == State.TIMED_WAITING);
     }
 
     long busyNanos() {

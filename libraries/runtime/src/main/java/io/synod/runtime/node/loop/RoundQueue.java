@@ -6,11 +6,13 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets only a few loops of a crowded pool run their periodic tasks at a time. Otherwise each
  * message would wait behind those of all loops, requests would time out, and no group could
- * quiesce. Thread-safe.
+ * quiesce. Messages wait both for the pool and for the loop of the host, so each batch of rounds
+ * passes both queues. Thread-safe.
  */
 final class RoundQueue {
   static final int BATCH = 64;
@@ -18,9 +20,13 @@ final class RoundQueue {
   static final int OTHER_TURNS = 16;
 
   private final ThreadPoolExecutor pool;
+  private final Executor host;
+  private final BooleanSupplier hostIsBehind;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-  RoundQueue(ThreadPoolExecutor pool) {
+  RoundQueue(ThreadPoolExecutor pool, Executor host, BooleanSupplier hostIsBehind) {
+    this.host = host;
+    this.hostIsBehind = hostIsBehind;
     this.pool = pool;
   }
 
@@ -51,12 +57,16 @@ final class RoundQueue {
 
   private synchronized boolean defers(Runnable start) {
     if (waiting.isEmpty()) {
-      if (pool.getQueue().size() < BATCH) {
+      if (pool.getQueue().size() < BATCH && !hostIsBehind.getAsBoolean()) {
         return false;
       }
-      pool.execute(this::admit);
+      admitLater();
     }
     return waiting.add(start);
+  }
+
+  private void admitLater() {
+    host.execute(() -> pool.execute(this::admit));
   }
 
   private synchronized void admit() {
@@ -65,7 +75,7 @@ final class RoundQueue {
       waiting.remove().run();
     }
     if (!waiting.isEmpty()) {
-      pool.execute(this::admit);
+      admitLater();
     }
   }
 }

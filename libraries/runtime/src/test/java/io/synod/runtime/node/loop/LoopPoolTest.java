@@ -8,7 +8,9 @@ import io.synod.api.effect.Timers;
 import io.synod.api.transport.Transport;
 import io.synod.serving.LoopTask;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class LoopPoolTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final LoopPool pool = new LoopPool("test");
+  private final LoopPool pool =
+      new LoopPool("test", new EventLoop("host", new LoopTimers(new SystemClock()), 0));
   private final LoopTimers timers = new LoopTimers(new SystemClock());
 
   @AfterEach
@@ -50,6 +53,28 @@ class LoopPoolTest {
     }
     start(timers, () -> released.complete(null));
     assertThat(released).succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void addedThreadsEndAlsoWhileThereIsWorkForThem() {
+    int usual = Math.max(2, Runtime.getRuntime().availableProcessors());
+    Set<Thread> used = ConcurrentHashMap.newKeySet();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    for (int i = 0; i < 3 * usual; i++) {
+      workForEver(start(new LoopTimers(new SystemClock()), () -> {
+        used.add(Thread.currentThread());
+        released.join();
+      }));
+    }
+    await().atMost(PATIENCE).until(() -> used.size() == 3 * usual);
+
+    released.complete(null);
+
+    await().atMost(PATIENCE).until(() -> used.stream().filter(Thread::isAlive).count() <= usual);
+  }
+
+  private static void workForEver(EventLoop loop) {
+    loop.post(() -> workForEver(loop));
   }
 
   @Test

@@ -3,8 +3,11 @@ package io.synod.runtime.node.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.effect.Timers;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,10 +21,28 @@ class RoundQueueTest {
   /** Has no thread: the test runs its tasks. */
   private final ThreadPoolExecutor pool =
       new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> null);
-  private final Timers rounds = new RoundQueue(pool).timers(pool, (delay, task) -> {
-    task.run();
-    return () -> {};
-  });
+  private Timers rounds = roundsWith(Runnable::run, false);
+
+  private Timers roundsWith(Executor host, boolean isBehind) {
+    return new RoundQueue(pool, host, () -> isBehind).timers(pool, (delay, task) -> {
+      task.run();
+      return () -> {};
+    });
+  }
+
+  @Test
+  void anIdlePoolRunsOneBatchOfRoundsEachTimeItsHostCatchesUp() {
+    Queue<Runnable> host = new ArrayDeque<>();
+    rounds = roundsWith(host::add, true);
+
+    allAreDue();
+
+    for (int batches = 0; batches < 3; batches++) {
+      run(LOOPS);
+      assertThat(done).hasSize(batches * RoundQueue.BATCH);
+      host.remove().run();
+    }
+  }
 
   @Test
   void aMessageWaitsForFewRoundsAndNoRoundIsLost() {
