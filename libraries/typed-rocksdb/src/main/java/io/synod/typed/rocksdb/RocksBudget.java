@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -35,7 +36,7 @@ final class RocksBudget {
   private final Set<StateDatabase> databases = ConcurrentHashMap.newKeySet();
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong inHeap = new AtomicLong();
-  private final ReentrantLock sweeping = new ReentrantLock();
+  private final Lock sweeping = new ReentrantLock();
   private volatile long bytes;
   /** Null while no database is open. */
   private Cache cache;
@@ -86,7 +87,7 @@ final class RocksBudget {
   }
 
   /** Held for a step of a {@link Sweeper}, because all count on the same free space. */
-  ReentrantLock sweeping() {
+  Lock sweeping() {
     return sweeping;
   }
 

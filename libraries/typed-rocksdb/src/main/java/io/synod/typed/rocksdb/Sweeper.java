@@ -78,9 +78,8 @@ final class Sweeper {
     Optional<Backlog.Piece> piece =
         new Backlog(files, database.baseLevel(), sizes).nextPiece(roomBytes);
     boolean tight = roomBytes < AMPLE_STEPS * sizes.roomForStep();
-    boolean mayGoOn = cursor.isPresent() && !database.hasViews() && !budget.sweeping().isLocked();
     // Nobody watches RocksDB while a step blocks this thread, and the step counts on its room.
-    boolean needsRoom = piece.isPresent() || tight && mayGoOn;
+    boolean needsRoom = piece.isPresent() || tight && cursor.isPresent() && !database.hasViews();
     database.compactByItself(!diskIsFull && !needsRoom, roomBytes);
     if ((piece.isPresent() || tight) && database.isCompacting()) {
       return true; // that takes room, too, and may have to be RocksDB's last compaction
@@ -93,7 +92,7 @@ final class Sweeper {
     } else if (database.hasViews()) {
       return false;
     } else if (cursor.isPresent()) {
-      return !mayGoOn || goOn(files, roomBytes, diskIsFull);
+      return goOn(files, roomBytes, diskIsFull);
     } else if (roomBytes >= sizes.memtable() && isDue(files, roomBytes, diskIsFull)) {
       beganEarly = diskIsFull;
       requested.set(false);

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,25 +120,5 @@ class CompactionPaceTest {
     await().until(() -> !database.isCompacting());
     sweeper.step(room, true);
     assertThat(pace.asked).as("for the sweeper's own steps").isGreaterThan(room);
-  }
-
-  @Test
-  void rocksDbCompactsWhileASweepWaitsForItsTurn() throws Exception {
-    writeFiles(3);
-    sweeper.request();
-    sweeper.step(room, false);
-    budget.sweeping().lock();
-    try {
-      FutureTask<Boolean> step = new FutureTask<>(() -> sweeper.step(room, false));
-      new Thread(step).start();
-      assertThat(step.get()).as("it asks again soon").isTrue();
-      assertThat(compactsByItself()).isTrue();
-      assertThat(database.files()).hasSize(3);
-    } finally {
-      budget.sweeping().unlock();
-    }
-    sweeper.step(room, false);
-    assertThat(compactsByItself()).isFalse();
-    assertThat(database.files()).hasSize(1);
   }
 }
