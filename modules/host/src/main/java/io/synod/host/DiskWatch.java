@@ -19,7 +19,7 @@ final class DiskWatch {
   /** Since the last question, in time in which this host ran. */
   private long waited;
   private boolean asking;
-  private boolean counting;
+  private long answers;
   /** The time of the recent late answers. With nothing to write, a slow disk answers at once. */
   private long late;
   private long warnsFor;
@@ -37,13 +37,14 @@ final class DiskWatch {
   void tick(long intervalNanos) {
     if (!asking) {
       count(intervalNanos);
-    } else if (!counting) {
-      counting = true;
-      context.environment().post(() -> {
-        counting = false;
-        count(intervalNanos);
-      });
+      return;
     }
+    long before = answers;
+    context.environment().post(() -> {
+      if (answers == before) {
+        count(intervalNanos);
+      }
+    });
   }
 
   private void count(long intervalNanos) {
@@ -67,6 +68,7 @@ final class DiskWatch {
     }
     late = waited >= Durations.WATCH ? late + waited : late / 2;
     asking = false;
+    answers++;
   }
 
   Optional<String> warning() {

@@ -12,14 +12,16 @@ class DiskWatchTest {
   @Test
   void anAnswerThatWaitsForABusyLoopDoesNotCountAgainstTheDisk() {
     tickWhileOnly(host::endSyncs);
+    host.runLoop();
 
     assertThat(disk.problem()).isEmpty();
     assertThat(disk.warning()).isEmpty();
   }
 
   @Test
-  void aDiskHangsUntilItAnswers() {
-    tickWhileOnly(host::runLoop);
+  void aBusyLoopStillNoticesThatTheDiskHangsUntilItAnswers() {
+    tickWhileOnly(() -> {});
+    host.runLoop();
     assertThat(disk.hangs()).isTrue();
 
     host.endSyncs();

@@ -58,8 +58,9 @@ public final class LoopPool implements AutoCloseable {
    * there is work for them, or they would leave the loop of the host no processor time.
    */
   private void resize() {
+    workers.forEach(Worker::noteLongTurn);
     int needed = sizeWith(Worker::isHeld);
-    int allowed = Math.max(needed, sizeWith(worker -> worker.isHeld() || worker.waitsInTurn()));
+    int allowed = Math.max(needed, sizeWith(Worker::mayTakeLong));
     threads.setMaximumPoolSize(Math.max(allowed, threads.getCorePoolSize()));
     threads.setCorePoolSize(needed);
     threads.setMaximumPoolSize(allowed);
@@ -104,6 +105,8 @@ public final class LoopPool implements AutoCloseable {
     private static final long IDLE = Long.MIN_VALUE;
 
     private volatile long busySince = IDLE;
+    /** Null between turns. */
+    private volatile Share share;
 
     Worker(Runnable task, String name) {
       super(task, name);
@@ -121,12 +124,21 @@ public final class LoopPool implements AutoCloseable {
     }
 
     boolean isHeld() {
-      return busyNanos() >= (waitsInTurn() ? WAITING_NANOS : RUNNING_NANOS);
+      return busyNanos() >= (mayTakeLong() ? WAITING_NANOS : RUNNING_NANOS);
     }
 
-    boolean waitsInTurn() {
-      return busySince != IDLE
-          && (getState() == State.WAITING || getState() == State.TIMED_WAITING);
+    void noteLongTurn() {
+      Share current = share;
+      if (current != null && busyNanos() >= RUNNING_NANOS) {
+        current.slowUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(SPARE_SECONDS);
+      }
+    }
+
+    /** Whether it waits within a turn, or runs a loop that has had a long turn lately. */
+    boolean mayTakeLong() {
+      Share current = share;
+      return current != null && (current.slowUntil - System.nanoTime() > 0
+          || getState() == State.WAITING || getState() == State.TIMED_WAITING);
     }
 
     long busyNanos() {
@@ -148,6 +160,8 @@ public final class LoopPool implements AutoCloseable {
     private volatile Thread running;
     private ScheduledFuture<?> alarm;
     private long alarmNanos;
+    /** For the thread that resizes the pool. */
+    private long slowUntil = System.nanoTime();
 
     Share(EventLoop loop) {
       this.loop = loop;
@@ -171,10 +185,12 @@ public final class LoopPool implements AutoCloseable {
       Worker worker = (Worker) Thread.currentThread();
       state.set(SCHEDULED);
       worker.busySince = System.nanoTime();
+      worker.share = this;
       running = worker;
       // The timer of an alarm may be cancelled, and the task of a wake-up may have run already.
       boolean goesOn = !loop.hasWork() && loop.sleepNanos() > 0 || loop.runTurn();
       running = null;
+      worker.share = null;
       worker.busySince = Worker.IDLE;
       if (!goesOn) {
         cancelAlarm(); // it stays scheduled, and so is never run again
