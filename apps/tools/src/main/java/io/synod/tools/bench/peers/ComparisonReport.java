@@ -195,14 +195,25 @@ public final class ComparisonReport {
     for (Load load : rates) {
       Row point = new Row().show("offered commands per second", load.number());
       for (String system : systems(rates)) {
-        String overload = rates.stream().filter(rate -> isOverloaded(rounds(rate, system)))
-            .findFirst().map(rate -> ", overloaded at " + Numbers.whole(rate.number())).orElse("");
-        point.show(system + overload,
+        point.show(legend(system, rates),
             hasAnswers(load, system) ? median(rounds(load, system), figure) / 1_000 : null);
       }
       points.add(point);
     }
     return new Series(title, points);
+  }
+
+  /** An overload is a system's limit only if it bears none of the higher {@code rates}. */
+  String legend(String system, List<Load> rates) {
+    String limit = "";
+    for (Load rate : rates) {
+      if (hasAnswers(rate, system) && keepsUp(rounds(rate, system))) {
+        limit = "";
+      } else if (limit.isEmpty() && isOverloaded(rounds(rate, system))) {
+        limit = ", overloaded at " + Numbers.whole(rate.number());
+      }
+    }
+    return system + limit;
   }
 
   /** Those that have answered under one of these loads. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +59,16 @@ class ComparisonReportTest {
     results.add("silent", RATE, round(0, 0, 0, 10).put("overloaded", true));
 
     assertThat(written(false)).containsPattern("slow .* overloaded").doesNotContain("multiple");
+  }
+
+  @Test
+  void aStallAtALowerRateIsNotTheLimitInTheChart() {
+    List<Load> rates =
+        Stream.of(1, 2, 3, 4).map(rate -> new Load(Load.Kind.arrivals, rate, 128)).toList();
+    rates.forEach(rate ->
+        results.add("other", rate, round(1, 1, 1, 1).put("overloaded", rate.number() != 2)));
+
+    assertThat(results.legend("other", rates)).isEqualTo("other, overloaded at 3");
   }
 
   @Test
