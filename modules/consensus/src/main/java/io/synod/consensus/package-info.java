@@ -8,6 +8,8 @@
  *           classic  k := next ballot; read(k) -- 1c(k) together with write(k, v)
  * </pre>
  *
+ * <p>The proposer that both modes share is {@link io.synod.api.consensus.AbstractConsensus}.
+ *
  * <p>May use the API and the layers below it. Never {@code broadcast} or an election.
  */
 @Internal

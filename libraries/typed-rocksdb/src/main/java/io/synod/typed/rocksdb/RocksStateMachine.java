@@ -25,8 +25,8 @@ import java.util.Set;
  * the node. The other fields of the state stay in the heap. It imports a snapshot of a
  * {@code TypedStateMachine}, for which the heap must hold that state once more.
  *
- * <p>Outside the heap it needs up to 200 MB, about one percent of the size of the tables, and
- * two bytes for each entry.
+ * <p>Outside the heap, all such states of a process share 256 MiB, or an eighth of the heap's size
+ * if that is more. The system property {@code io.synod.rocksdb.memory} sets this budget in bytes.
  *
  * @param <S> the state
  */
