@@ -3,8 +3,9 @@ package io.synod.typed;
 import io.synod.api.format.Feature;
 import io.synod.api.replication.StateMachine;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -67,18 +68,28 @@ public final class Keys {
     if (key.isEmpty() || tree.isEmpty()) {
       return tree.values().stream();
     }
+    return Stream.concat(atAndAbove(tree, key).stream(), below(tree, key).values().stream());
+  }
+
+  /** The first of {@link #overlapping}. Without streams, because each command asks. */
+  public static <V> Optional<V> firstOverlapping(SortedMap<String, V> tree, String key) {
+    List<V> upper = atAndAbove(tree, key);
+    Iterator<V> found = (upper.isEmpty() ? below(tree, key).values() : upper).iterator();
+    return found.hasNext() ? Optional.of(found.next()) : Optional.empty();
+  }
+
+  private static <V> List<V> atAndAbove(SortedMap<String, V> tree, String key) {
     List<V> found = new ArrayList<>();
-    found.add(tree.get(""));
+    Optional.ofNullable(tree.get("")).ifPresent(found::add);
     for (int end = key.indexOf(SEPARATOR, 1); end > 0; end = key.indexOf(SEPARATOR, end + 1)) {
       String upper = key.substring(0, end);
-      found.add(tree.get(upper));
+      Optional.ofNullable(tree.get(upper)).ifPresent(found::add);
       if (below(tree, upper).isEmpty()) {
         break; // so a long key of separators costs no more than the keys of the tree
       }
     }
-    found.add(tree.get(key));
-    return Stream.concat(
-        found.stream().filter(Objects::nonNull), below(tree, key).values().stream());
+    Optional.ofNullable(tree.get(key)).ifPresent(found::add);
+    return found;
   }
 
   /** A view of the entries below that key. */

@@ -10,7 +10,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +29,12 @@ record Undeclared(int position, Object value) {
   }
 
   static Optional<Undeclared> of(Object value) {
-    return IntStream.range(0, TYPES.size()).filter(i -> TYPES.get(i).isInstance(value))
-        .mapToObj(i -> new Undeclared(i, value)).findFirst();
+    for (int i = 0; i < TYPES.size(); i++) {
+      if (TYPES.get(i).isInstance(value)) {
+        return Optional.of(new Undeclared(i, value));
+      }
+    }
+    return Optional.empty();
   }
 
   /** In any application, a client could send a set whose hashes collide, and stall the node. */

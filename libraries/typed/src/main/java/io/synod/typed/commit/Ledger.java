@@ -100,7 +100,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
 
   private void requireUnlocked(List<String> keys, int maxNamed) {
     for (String key : keys) {
-      Keys.overlapping(locks, key).findFirst().ifPresent(owner -> {
+      Keys.firstOverlapping(locks, key).ifPresent(owner -> {
         throw new CommandRejectedException(
             (key.isEmpty() || key.length() > maxNamed ? "a part of the state" : "'" + key + "'")
                 + " is locked by the transaction " + owner + Reasons.LOCKED);
@@ -140,9 +140,10 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
   }
 
   void vote(TransactionId id, String group, Phase phase, boolean local) {
-    entries.put(id.key(), new Entry(id, id.groups().indexOf(group), phase, local));
+    String key = id.key();
+    entries.put(key, new Entry(id, id.groups().indexOf(group), phase, local));
     freeBytes.set(0, freeBytes.get(0) - bytes(id));
-    queue.remove(id.key());
+    queue.remove(key);
   }
 
   void markLocal(String key) {
@@ -150,10 +151,11 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
   }
 
   void lock(TransactionId id, Held part, StateMachine.Context log) {
+    String holder = id.key();
     if (isExtended(log)) {
-      heldKeys.put(id.unique(), id.key());
+      heldKeys.put(id.unique(), holder);
     }
-    held.put(id.key(), part);
+    held.put(holder, part);
     part.keys.forEach(key -> locks.put(key, id.unique()));
   }
 

@@ -51,7 +51,12 @@ record LockQueue(Ledger ledger, long timeMillis) {
   }
 
   boolean isLocked(List<String> keys) {
-    return holders(keys).findAny().isPresent();
+    for (String key : keys) {
+      if (Keys.firstOverlapping(ledger.locks(), key).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean isWorthWaiting(List<String> keys) {
@@ -73,7 +78,8 @@ record LockQueue(Ledger ledger, long timeMillis) {
    * lower: that order is the same in all groups, and has no cycle.
    */
   boolean isBehindWaiter(String transaction, List<String> keys) {
-    return waiters().takeWhile(waiter -> !waiter.transaction().equals(transaction))
+    return !ledger.queue().isEmpty() && waiters()
+        .takeWhile(waiter -> !waiter.transaction().equals(transaction))
         .anyMatch(waiter -> waiter.wantsAny(keys) && holders(waiter.keys())
             .allMatch(holder -> endsSoon(holder) && holder.compareTo(transaction) < 0));
   }

@@ -133,7 +133,7 @@ record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<
     SortedMap<String, String> earlier = new TreeMap<>();
     for (Part<?, ?> one : parts()) {
       List<String> keys = Keys.of(one);
-      if (keys.stream().anyMatch(key -> Keys.overlapping(earlier, key).findAny().isPresent())) {
+      if (keys.stream().anyMatch(key -> Keys.firstOverlapping(earlier, key).isPresent())) {
         return true;
       }
       keys.forEach(key -> earlier.put(key, key));
