@@ -131,7 +131,7 @@ class EarlierConfigurationsTest {
 
   @Test
   void theUpgradePageListsEveryRenamedKey() throws Exception {
-    String page = Files.readString(Path.of("../../docs/upgrading.md"));
+    String page = Files.readString(Path.of("../../docs/upgrading-oldest.md"));
 
     RenamedKeys.all().forEach((old, key) ->
         assertThat(page).contains("| `" + old + "` | `" + key + "` |"));
