@@ -2,6 +2,7 @@ package io.synod.integration.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An operator recovers the sharded store of the examples with the commands of the page. */
@@ -31,8 +32,10 @@ class HostRepairPageTest extends PageTest {
     startWithData(4);
     shell.runUntil("./synod verify --server 127.0.0.1:8361 && echo all-equal || true", "all-equal");
     shell.run("kill -9 $h1 $h2 $h3 $h4; wait; rm -r data/h1 data/h2");
-    assertThat(shell.run(Section.LOST_MASTER.commands("data/h4$", FAILS)))
-        .contains("MAY BE LOST", "Not read: h1, h2");
+    List<String> commands = Section.LOST_MASTER.commands("data/h4$", FAILS);
+    assertThat(shell.run(commands.subList(0, 2))).contains("MAY BE LOST", "Not read: h1, h2");
+    startHostsForARestore(4, "-D synod.cluster=recovered");
+    shell.run(commands.subList(2, commands.size()));
     assertAllKeys();
     assertThat(shell.run("! ./synod server --config examples/hosts/h3.properties"))
         .contains("were recovered for a new cluster");

@@ -51,13 +51,19 @@ class OperatorPagesTest extends PageTest {
     shell.runUntil("redis-cli -c -p 6364 get greeting", "hello");
     assertThat(shell.run(Section.BACKUP_OF_HOSTS.commands())).contains("16 of 16");
     shell.run("kill -9 $(jobs -p); wait");
+    startHostsForARestore(3, "-D synod.cluster=restored -D synod.kv.shards=4");
     assertThat(shell.run(Section.RESTORE_OF_HOSTS.commands())).contains("All 4 groups");
     shell.runUntil("redis-cli -c -p 6362 get greeting", "hello");
   }
 
   @Test
   void aClusterWithTlsAndPasswordsReplacesAMember() {
-    assertThat(shell.run(Section.SECURE_CLUSTER.commands()))
+    List<String> commands = Section.SECURE_CLUSTER.commands();
+    int started = (int) commands.stream().takeWhile(line -> !line.startsWith("curl")).count();
+    shell.run(commands.subList(0, started));
+    shell.run("redis-cli --tls --cacert keys/ca.crt -p 6371 --user bob"
+        + " --pass PASSWORD set greeting hello");
+    assertThat(shell.run(commands.subList(started, commands.size())))
         .contains("synod_log_decided", "n2 may be switched off now");
     assertThat(shell.run("redis-cli --tls --cacert keys/ca.crt -p 6374 --user bob"
         + " --pass PASSWORD get greeting")).contains("hello");

@@ -24,4 +24,12 @@ abstract class PageTest {
       shell.close();
     }
   }
+
+  /** Starts the example hosts with empty directories, as "Restore shards" in docs/redis.md says. */
+  void startHostsForARestore(int hosts, String options) {
+    for (int i = 1; i <= hosts; i++) {
+      shell.run("./synod server --config examples/hosts/h" + i + ".properties " + options
+          + " -D synod.kv.restore=true -D synod.data=data/new-h" + i + " &");
+    }
+  }
 }
