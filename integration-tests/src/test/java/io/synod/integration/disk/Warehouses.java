@@ -56,8 +56,8 @@ final class Warehouses implements AutoCloseable {
   }
 
   static StateMachine inHeap(Map<String, Long> free) {
-    return new TypedStateMachine<>(io.synod.examples.embedding.Inventory.TYPES,
-        new io.synod.examples.embedding.Inventory(free, Map.of()));
+    return new TypedStateMachine<>(io.synod.integration.disk.heap.Inventory.TYPES,
+        new io.synod.integration.disk.heap.Inventory(free, Map.of()));
   }
 
   static TypedClient<Inventory> shop(Node node) {

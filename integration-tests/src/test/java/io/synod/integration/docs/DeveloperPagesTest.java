@@ -34,17 +34,6 @@ class DeveloperPagesTest extends PageTest {
   }
 
   @Test
-  void aNewProjectRunsATypedServiceOnThreeNodes() {
-    shell.write(
-        "pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml"));
-    shell.write("shop.properties", Section.TYPED.code("properties"));
-    shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/embedding/src/main"
-        + "/java/io/synod/examples/embedding/{Shop,Inventory}.java src/main/java");
-    shell.run(Section.TYPED.commands());
-    shell.awaitOutput(Pattern.compile("8 reserved, 2 free"), 1);
-  }
-
-  @Test
   void aHundredGroupsOnThreeHostsSpreadToAFourth() {
     shell.write(
         "pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml"));

@@ -71,7 +71,6 @@ enum Section {
   SHARDS("docs/redis.md", "## Shards"),
   BACKUP_OF_HOSTS("docs/host-backups.md", "## Back up all groups"),
   RESTORE_OF_HOSTS("docs/host-backups.md", "## Restore all groups"),
-  TYPED("docs/typed.md", "## Run it"),
   ABD("docs/variants.md", "## abd"),
   OWN_EXPLAIN("docs/own-variant.md", "## Explain it"),
   OWN_SIMULATE("docs/own-variant.md", "## Simulate it"),

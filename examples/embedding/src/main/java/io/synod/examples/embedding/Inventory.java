@@ -7,45 +7,33 @@ import io.synod.typed.Query;
 import io.synod.typed.Types;
 import java.util.Map;
 
-/** The items of a shop. Nobody can reserve an item that is not there. */
-public record Inventory(Map<String, Long> free, Map<String, Long> reserved) {
-  public static final Types<Inventory> TYPES = Types.of(1, Inventory.class)
-      .add(2, Restock.class).add(3, Reserve.class).add(4, Release.class).add(5, Stock.class);
+/** The items of a shop, as in docs/tutorial.md. */
+public record Inventory(Map<String, Long> items) {
+  // The log identifies each record by its number, so never change one.
+  public static final Types<Inventory> TYPES =
+      Types.of(1, Inventory.class).add(2, Restock.class).add(3, Sell.class).add(4, Stock.class);
 
-  /** Adds items, and returns how many are free. */
-  public record Restock(String item, int count) implements Command<Inventory, Long> {
+  /** Adds items, and returns the new stock. */
+  public record Restock(String item, long count) implements Command<Inventory, Long> {
     @Override public Long apply(Inventory inventory, Context context) {
-      if (count < 0) {
-        throw new CommandRejectedException("a negative count");
+      return inventory.items.merge(item, count, Long::sum);
+    }
+  }
+
+  /** Takes one item, and returns how many are left. */
+  public record Sell(String item) implements Command<Inventory, Long> {
+    @Override public Long apply(Inventory inventory, Context context) {
+      if (inventory.items.getOrDefault(item, 0L) < 1) {
+        throw new CommandRejectedException(item + " is sold out");
       }
-      return inventory.free.merge(item, (long) count, Long::sum);
+      return inventory.items.merge(item, -1L, Long::sum);
     }
   }
-  /** Reserves free items, and returns how many are reserved. */
-  public record Reserve(String item, int count) implements Command<Inventory, Long> {
-    @Override public Long apply(Inventory inventory, Context context) {
-      return move(item, count, inventory.free, inventory.reserved);
-    }
-  }
-  /** Releases reserved items, and returns how many are free. */
-  public record Release(String item, int count) implements Command<Inventory, Long> {
-    @Override public Long apply(Inventory inventory, Context context) {
-      return move(item, count, inventory.reserved, inventory.free);
-    }
-  }
-  /** Returns how many items are free. */
+
+  /** Returns how many items there are. */
   public record Stock(String item) implements Query<Inventory, Long> {
     @Override public Long answer(Inventory inventory, Context context) {
-      return inventory.free.getOrDefault(item, 0L);
+      return inventory.items.getOrDefault(item, 0L);
     }
-  }
-
-  private static long move(String item, int count, Map<String, Long> from, Map<String, Long> to) {
-    long left = from.getOrDefault(item, 0L) - count;
-    if (count < 0 || left < 0) {
-      throw new CommandRejectedException("cannot take " + count + " " + item + ": " + from);
-    }
-    from.put(item, left);
-    return to.merge(item, (long) count, Long::sum);
   }
 }

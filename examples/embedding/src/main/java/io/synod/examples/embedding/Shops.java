@@ -20,8 +20,7 @@ public final class Shops {
   /** Runs until the host stops. */
   public static void main(String[] args) throws Exception {
     try (Host host = Synod.host().configuration(Path.of(args[0]))
-        .machines(
-            group -> new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of(), Map.of())))
+        .machines(group -> new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of())))
         .onReplica(Shops::watch).start()) {
       IntStream.range(0, SHOPS).mapToObj(i -> host.create(GroupSpec.named("shop-" + i))).toList()
           .forEach(created -> created.toCompletableFuture().join());

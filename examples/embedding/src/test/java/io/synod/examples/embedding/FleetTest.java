@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.membership.Seat;
 import io.synod.api.node.Node;
 import io.synod.junit.SynodCluster;
-import io.synod.typed.TypedClient;
+import io.synod.typed.StateClient;
 import io.synod.typed.TypedStateMachine;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +22,7 @@ class FleetTest {
   @Test
   void aCommandSetsTheGoalUnlessItIsRejected() throws Exception {
     Node node = CLUSTER.node(CLUSTER.leader());
-    TypedClient<Fleet> fleet = new TypedClient<>(Fleet.TYPES, node::submit, node::read);
+    StateClient<Fleet> fleet = StateClient.of(Fleet.TYPES, node);
     List<String> machines = node.membership().status().toCompletableFuture().get()
         .configuration().members().stream().map(member -> Seat.of(member).toString()).toList();
 

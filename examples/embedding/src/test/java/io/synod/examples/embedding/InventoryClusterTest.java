@@ -6,7 +6,7 @@ import io.synod.api.node.Node;
 import io.synod.examples.embedding.Inventory.Restock;
 import io.synod.examples.embedding.Inventory.Stock;
 import io.synod.junit.SynodCluster;
-import io.synod.typed.TypedClient;
+import io.synod.typed.StateClient;
 import io.synod.typed.TypedStateMachine;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class InventoryClusterTest {
   @RegisterExtension
   static final SynodCluster CLUSTER = SynodCluster.of(() ->
-      new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of(), Map.of())));
+      new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of())));
 
   @Test
   void theStockSurvivesTheLeader() throws Exception {
@@ -29,8 +29,8 @@ class InventoryClusterTest {
     assertEquals(10, shop(CLUSTER.leader()).query(new Stock("bolt")));
   }
 
-  private static TypedClient<Inventory> shop(String name) {
+  private static StateClient<Inventory> shop(String name) {
     Node node = CLUSTER.node(name);
-    return new TypedClient<>(Inventory.TYPES, node::submit, node::read);
+    return StateClient.of(Inventory.TYPES, node);
   }
 }

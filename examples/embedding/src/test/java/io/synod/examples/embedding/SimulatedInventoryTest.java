@@ -1,8 +1,7 @@
 package io.synod.examples.embedding;
 
-import io.synod.examples.embedding.Inventory.Release;
-import io.synod.examples.embedding.Inventory.Reserve;
 import io.synod.examples.embedding.Inventory.Restock;
+import io.synod.examples.embedding.Inventory.Sell;
 import io.synod.examples.embedding.Inventory.Stock;
 import io.synod.testkit.simulator.SimulatedCluster;
 import io.synod.typed.Command;
@@ -17,18 +16,15 @@ class SimulatedInventoryTest {
   @Test
   void survivesFaults() {
     SimulatedCluster.of(
-        () -> new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of(), Map.of())))
+        () -> new TypedStateMachine<>(Inventory.TYPES, new Inventory(Map.of())))
         .commands(random -> Inventory.TYPES.encode(command(random)))
         .queries(random -> Inventory.TYPES.encode(new Stock(item(random))))
         .seconds(2).seeds(1, 5).check();
   }
 
   private static Command<Inventory, Long> command(RandomGenerator random) {
-    return switch (random.nextInt(3)) {
-      case 0 -> new Restock(item(random), random.nextInt(20));
-      case 1 -> new Reserve(item(random), random.nextInt(10));
-      default -> new Release(item(random), random.nextInt(10));
-    };
+    return random.nextBoolean()
+        ? new Restock(item(random), random.nextInt(3)) : new Sell(item(random));
   }
 
   private static String item(RandomGenerator random) {
