@@ -53,8 +53,8 @@ class InventoryTest {
 
       node.addListener(new LeaderTask("restock", token -> {
         try (var shop = StateClient.of(Inventory.TYPES, node.asLeader(token))) {
-          if (shop.query(new Stock("bolt")) == 0) {
-            shop.submit(new Restock("bolt", 10));
+          if (shop.query(new Inventory.Stock("bolt")) == 0) {
+            shop.submit(new Inventory.Restock("bolt", 10));
           }
         }
       }).restartingAfter(Duration.ofSeconds(1)));
