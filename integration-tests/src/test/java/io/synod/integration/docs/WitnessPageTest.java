@@ -12,7 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A reader follows docs/witness.md. The two machines are two addresses of this one. */
+/**
+ * A reader follows docs/witness.md. The two machines are two addresses of this one, and the
+ * key-value server is the reader's application.
+ */
 class WitnessPageTest extends PageTest {
   private static final String ONE_DISK = "new writes are on one disk only, that of n";
 
@@ -45,7 +48,7 @@ class WitnessPageTest extends PageTest {
   /** Creates the configuration file of a machine as the page says. */
   private void configure(int machine) {
     List<String> lines = Section.WITNESS.code("properties");
-    int last = lines.size() - 2;
+    int last = lines.size() - 1;
     String text = Stream.concat(
             lines.subList(0, last).stream().map(line -> line.replaceAll("= n1$", "= n" + machine)),
             lines.subList(last, lines.size()).stream()
@@ -55,19 +58,20 @@ class WitnessPageTest extends PageTest {
         .replace("/etc/orders/users", directory.resolve("keys/users").toString())
         .replace("/var/lib/orders", directory.resolve("data" + machine).toString());
     shell.run("cat > " + machine + ".properties <<END\n" + text
+        + at(machine, "\nsynod.resp.listen = 127.0.0.1:6371")
         + "\nsynod.s3.endpoint = " + bucket.endpoint() + "\nEND");
   }
 
   private void launch(int machine) {
-    commands("./synod server").forEach(line ->
-        shell.run(line.replace("orders.properties", machine + ".properties") + " &"));
+    shell.run("./synod server --config " + machine + ".properties &");
     shell.run("machine" + machine + "=$!");
   }
 
   /** Runs the commands of the page's test at that machine until the answer is as expected. */
   private void awaitService(int machine, boolean oneDisk) {
     await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> {
-      commands("redis-cli").forEach(line -> shell.run(at(machine, line)));
+      shell.run(at(machine, "redis-cli --tls --cacert keys/ca.crt -h 127.0.0.1 -p 6371"
+          + " --user alice --pass PASSWORD incr orders"));
       commands("./synod status").forEach(line -> assertThat(
           shell.run(at(machine, line) + " --json").contains(ONE_DISK)).isEqualTo(oneDisk));
     });
