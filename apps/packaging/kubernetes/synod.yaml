@@ -1,4 +1,4 @@
-# Three nodes with TLS, or three hosts with shards. docs/installation.md shows how to create the secrets and to provide the image.
+# Three nodes with TLS, or three hosts with shards. docs/redis.md shows how to create the secrets and to provide the image.
 apiVersion: v1
 kind: ConfigMap
 metadata:
