@@ -113,6 +113,7 @@ class PackagesTest {
     Path root = Files.createDirectory(directory.resolve("debian"));
     run("dpkg-deb -R " + packages + "/synod_*.deb debian");
     assertThat(run("debian/usr/bin/synod --version")).contains("0.");
+    assertThat(root.resolve("usr/share/doc/synod/SECURITY.md")).isNotEmptyFile();
     assertThat(Files.readString(root.resolve("etc/synod/synod.properties")))
         .contains("synod.data = /var/lib/synod/data");
     assertThat(run("debian/usr/bin/synod check-config debian/etc/synod/synod.properties"))

@@ -57,8 +57,8 @@ public final class ThisBuild {
   public static Path packages() {
     return once("packages",
         "\"$ROOT/apps/packaging/build-packages\" \"$ROOT/apps/server/target\" .",
-        "apps/packaging", "docs", "LICENSE", "pom.xml", "apps/server/target/synod-server.jar",
-        "apps/server/target/lib").resolve("packages");
+        "apps/packaging", "docs", "LICENSE", "SECURITY.md", "pom.xml",
+        "apps/server/target/synod-server.jar", "apps/server/target/lib").resolve("packages");
   }
 
   /** Returns the directory in which the script has run. */
