@@ -62,8 +62,8 @@ class WitnessPageTest extends PageTest {
         + "\nsynod.s3.endpoint = " + bucket.endpoint() + "\nEND");
   }
 
-  private void launch(int machine) {
-    shell.run("./synod server --config " + machine + ".properties &");
+  private void launch(int machine, String environment) {
+    shell.run(environment + "./synod server --config " + machine + ".properties &");
     shell.run("machine" + machine + "=$!");
   }
 
@@ -86,14 +86,14 @@ class WitnessPageTest extends PageTest {
     commands("./synod keys").forEach(shell::run);
     for (int machine : List.of(1, 2)) {
       configure(machine);
-      launch(machine);
+      launch(machine, "SYNOD_BOOTSTRAP=true ");
     }
     awaitService(1, false);
     Section.LOST_WITNESS.commands().forEach(line -> shell.run(here(line)));
     for (int failed : List.of(2, 1)) {
       shell.run("kill -9 $machine" + failed);
       awaitService(3 - failed, true);
-      launch(failed);
+      launch(failed, "");
       awaitService(3 - failed, false);
     }
   }
