@@ -107,7 +107,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Event-loop I/O for the netty transport and the RESP and HTTP ports. -->
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- Composition of a node from the chosen plugins. -->
     <guice.version>7.0.0</guice.version>
     <!-- Binary encoding of messages and records, with registration required. This edition is for libraries: its packages
@@ -128,15 +128,15 @@
     <!-- Rings in shared memory, and maps with primitive keys in the simulator. -->
     <agrona.version>2.6.1</agrona.version>
     <!-- Draws the diagrams of simulated runs as .svg files, with the JavaScript that draws them in the browser. -->
-    <rhino.version>1.9.2</rhino.version>
+    <rhino.version>1.9.3</rhino.version>
     <!-- The file system of simulated nodes with their state on disk. -->
     <jimfs.version>1.3.2</jimfs.version>
     <!-- The loop's multi-producer queue: its atomic variants need no opened JDK package in programs that embed a node. -->
     <jctools.version>4.0.7</jctools.version>
     <!-- For applications with Spring Boot; in their starter only. -->
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- The journal of the storage rocksdb, and states on disk. -->
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <!-- Archives with the data of releases, in tests. -->
     <commons-compress.version>1.28.0</commons-compress.version>
     <!-- Databases as acceptors: embedded, and the driver of PostgreSQL. -->
@@ -149,7 +149,7 @@
     <!-- Creates certificates ('synod keys'). -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Buckets as acceptors: signs requests, finds credentials, and repeats requests. -->
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <!-- Latency percentiles in demo and bench. -->
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- Draws the plots of figures as PNG, without a screen. -->
@@ -157,17 +157,17 @@
     <!-- Logging facade; the simple backend is on the class path of the server only. -->
     <slf4j.version>2.0.20</slf4j.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <mockito.version>5.25.0</mockito.version>
     <assertj.version>3.27.7</assertj.version>
-    <protobuf.version>4.32.1</protobuf.version>
-    <kotlin.version>2.1.0</kotlin.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <!-- Layer order and purity rules as tests. -->
     <archunit.version>1.5.1</archunit.version>
     <!-- Finds the names of JSON fields in byte code, to compare them with earlier releases. -->
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <!-- TLC 2.18, as packaged by the ProB group, checks docs/model in tests. -Dtlc.jar=FILE takes the official jar instead. -->
     <tlatools.version>1.1.0</tlatools.version>
     <!-- Real Redis clients against the RESP port. -->
@@ -308,7 +308,7 @@
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <!-- Annotations that several libraries need in different versions. -->
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.48.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.54.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
@@ -373,6 +373,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+    <!-- Of each plugin, the last version that runs on Maven 3.8. -->
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
@@ -381,13 +390,8 @@
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+        <!-- 3.2.0 warns about each property of the project when it exports those of Ant. -->
         <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version></plugin>
-        <plugin>
-          <groupId>org.sonatype.central</groupId>
-          <artifactId>central-publishing-maven-plugin</artifactId>
-          <version>0.12.0</version>
-        </plugin>
         <plugin>
           <!-- The bill of materials: see .ci/dependencies. -->
           <groupId>org.cyclonedx</groupId>
@@ -402,7 +406,6 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <!-- The last one that runs on Maven 3.8. -->
           <version>1.7.3</version>
         </plugin>
         <plugin>
@@ -437,10 +440,14 @@
             <createSourcesJar>${sources}</createSourcesJar>
             <shadeSourcesContent>true</shadeSourcesContent>
             <filters>
-              <!-- The files pom.xml and the manifests of the merged modules. -->
+              <!-- The jar has its own of these. -->
               <filter>
                 <artifact>io.synod.modules:*</artifact>
-                <excludes><exclude>META-INF/maven/**</exclude><exclude>META-INF/MANIFEST.MF</exclude></excludes>
+                <excludes>
+                  <exclude>META-INF/LICENSE</exclude>
+                  <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/maven/**</exclude>
+                </excludes>
               </filter>
               <!-- Its other files describe Netty under its own name. -->
               <filter>
@@ -448,68 +455,96 @@
                 <includes>
                   <include>io/netty/**/*.class</include>
                   <include>META-INF/native/*.so</include>
+                  <!-- Scanners for vulnerabilities read the version here. -->
+                  <include>META-INF/maven/**/pom.properties</include>
                 </includes>
-                <!-- Neither Synod nor the rest of Netty refers to these. -->
+                <!-- Synod does not refer to these, directly or not: see RelocatedJarsTest. -->
                 <excludes>
-                  <exclude>io/netty/channel/ThreadPerChannel*</exclude>
-                  <exclude>io/netty/channel/local/**</exclude>
-                  <exclude>io/netty/channel/**/oio/**</exclude>
-                  <exclude>io/netty/channel/pool/**</exclude>
-                  <exclude>io/netty/handler/flow/**</exclude>
-                  <exclude>io/netty/handler/logging/**</exclude>
-                  <exclude>io/netty/handler/ssl/util/*SelfSigned*</exclude>
-                  <exclude>io/netty/handler/ssl/util/*CertGenerator*</exclude>
-                  <exclude>io/netty/util/HashedWheelTimer*</exclude>
-                  <exclude>io/netty/handler/ipfilter/**</exclude>
-                  <exclude>io/netty/handler/pcap/**</exclude>
-                  <exclude>io/netty/handler/traffic/**</exclude>
-                  <exclude>io/netty/util/collection/Byte*</exclude>
-                  <exclude>io/netty/util/collection/Char*</exclude>
-                  <exclude>io/netty/util/collection/Short*</exclude>
-                  <exclude>io/netty/util/collection/LongCollections*</exclude>
-                  <exclude>io/netty/util/collection/LongObjectHashMap*</exclude>
-                  <exclude>io/netty/util/concurrent/NonStickyEventExecutorGroup*</exclude>
-                  <exclude>io/netty/util/concurrent/UnorderedThreadPoolEventExecutor*</exclude>
-                  <exclude>io/netty/util/internal/ObjectCleaner*</exclude>
-                  <exclude>io/netty/util/NetUtilSubstitutions*</exclude>
                   <exclude>io/netty/buffer/ByteBufProcessor*</exclude>
+                  <exclude>io/netty/buffer/search/**</exclude>
+                  <exclude>io/netty/channel/**/oio/**</exclude>
+                  <exclude>io/netty/channel/AbstractServerChannel*</exclude>
                   <exclude>io/netty/channel/DefaultMaxBytesRecvByteBufAllocator*</exclude>
                   <exclude>io/netty/channel/PendingWriteQueue*</exclude>
-                  <exclude>io/netty/handler/stream/ChunkedWriteHandler*</exclude>
+                  <exclude>io/netty/channel/ThreadPerChannel*</exclude>
+                  <exclude>io/netty/channel/embedded/**</exclude>
                   <exclude>io/netty/channel/epoll/Epoll*DatagramChannel*</exclude>
-                  <exclude>io/netty/channel/socket/nio/Nio*DomainSocketChannel*</exclude>
-                  <exclude>io/netty/channel/socket/nio/NioDatagramChannel*</exclude>
-                  <exclude>io/netty/channel/socket/DefaultDatagramChannelConfig*</exclude>
-                  <exclude>io/netty/handler/ssl/*SniHandler*</exclude>
-                  <exclude>io/netty/handler/ssl/SslClientHelloHandler*</exclude>
-                  <exclude>io/netty/handler/ssl/SslMasterKeyHandler*</exclude>
-                  <exclude>io/netty/handler/ssl/util/Fingerprint*</exclude>
-                  <exclude>io/netty/handler/codec/AsciiHeadersEncoder*</exclude>
-                  <exclude>io/netty/handler/codec/DelimiterBasedFrameDecoder*</exclude>
-                  <exclude>io/netty/handler/codec/json/**</exclude>
-                  <exclude>io/netty/handler/flush/**</exclude>
-                  <exclude>io/netty/handler/timeout/WriteTimeoutHandler*</exclude>
-                  <exclude>io/netty/util/Domain*Mapping*</exclude>
-                  <exclude>io/netty/buffer/search/**</exclude>
-                  <exclude>io/netty/channel/nio/NioEventLoop*</exclude>
                   <exclude>io/netty/channel/epoll/EpollEventLoopGroup*</exclude>
                   <exclude>io/netty/channel/epoll/EpollServerDomainSocketChannel*</exclude>
+                  <exclude>io/netty/channel/local/**</exclude>
+                  <exclude>io/netty/channel/nio/NioEventLoop*</exclude>
+                  <exclude>io/netty/channel/pool/**</exclude>
+                  <exclude>io/netty/channel/socket/DefaultDatagramChannelConfig*</exclude>
+                  <exclude>io/netty/channel/socket/nio/Nio*DomainSocketChannel*</exclude>
+                  <exclude>io/netty/channel/socket/nio/NioDatagramChannel*</exclude>
                   <exclude>io/netty/handler/address/**</exclude>
+                  <exclude>io/netty/handler/codec/AdaptiveCumulator*</exclude>
+                  <exclude>io/netty/handler/codec/AsciiHeadersEncoder*</exclude>
                   <exclude>io/netty/handler/codec/ByteToMessageCodec*</exclude>
                   <exclude>io/netty/handler/codec/DatagramPacket*</exclude>
+                  <exclude>io/netty/handler/codec/DelimiterBasedFrameDecoder*</exclude>
+                  <exclude>io/netty/handler/codec/EmptyHeaders*</exclude>
+                  <exclude>io/netty/handler/codec/LineBasedFrameDecoder*</exclude>
+                  <exclude>io/netty/handler/codec/MessageToMessageCodec*</exclude>
+                  <exclude>io/netty/handler/codec/ProtocolDetection*</exclude>
+                  <exclude>io/netty/handler/codec/Replaying*</exclude>
+                  <exclude>io/netty/handler/codec/base64/*coder*</exclude>
+                  <exclude>io/netty/handler/codec/bytes/**</exclude>
+                  <exclude>io/netty/handler/codec/http/*/*.class</exclude>
+                  <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
+                  <exclude>io/netty/handler/codec/json/**</exclude>
+                  <exclude>io/netty/handler/codec/rtsp/**</exclude>
                   <exclude>io/netty/handler/codec/serialization/**</exclude>
+                  <exclude>io/netty/handler/codec/spdy/**</exclude>
                   <exclude>io/netty/handler/codec/string/**</exclude>
+                  <exclude>io/netty/handler/flow/**</exclude>
+                  <exclude>io/netty/handler/flush/**</exclude>
+                  <exclude>io/netty/handler/ipfilter/**</exclude>
+                  <exclude>io/netty/handler/logging/**</exclude>
+                  <exclude>io/netty/handler/pcap/**</exclude>
+                  <exclude>io/netty/handler/ssl/*SniHandler*</exclude>
                   <exclude>io/netty/handler/ssl/ApplicationProtocolNegotiationHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/Ciphers*</exclude>
+                  <exclude>io/netty/handler/ssl/DefaultOpenSslCredential*</exclude>
+                  <exclude>io/netty/handler/ssl/DelegatingSslContext*</exclude>
+                  <exclude>io/netty/handler/ssl/OpenSslCredentialBuilder*</exclude>
+                  <exclude>io/netty/handler/ssl/OptionalSslHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/PseudoRandomFunction*</exclude>
+                  <exclude>io/netty/handler/ssl/SslClientHelloHandler*</exclude>
                   <exclude>io/netty/handler/ssl/SslContextBuilder*</exclude>
+                  <exclude>io/netty/handler/ssl/SslMasterKeyHandler*</exclude>
+                  <exclude>io/netty/handler/ssl/util/*CertGenerator*</exclude>
+                  <exclude>io/netty/handler/ssl/util/*ManagerFactoryWrapper*</exclude>
+                  <exclude>io/netty/handler/ssl/util/*SelfSigned*</exclude>
+                  <exclude>io/netty/handler/ssl/util/Fingerprint*</exclude>
                   <exclude>io/netty/handler/ssl/util/InsecureTrustManagerFactory*</exclude>
                   <exclude>io/netty/handler/ssl/util/Simple*</exclude>
-                  <exclude>io/netty/handler/ssl/util/*ManagerFactoryWrapper*</exclude>
                   <exclude>io/netty/handler/stream/Chunked*File*</exclude>
                   <exclude>io/netty/handler/stream/Chunked*Stream*</exclude>
+                  <exclude>io/netty/handler/stream/ChunkedWriteHandler*</exclude>
+                  <exclude>io/netty/handler/timeout/WriteTimeoutHandler*</exclude>
+                  <exclude>io/netty/handler/traffic/**</exclude>
                   <exclude>io/netty/resolver/*HostsFile*</exclude>
                   <exclude>io/netty/resolver/CompositeNameResolver*</exclude>
                   <exclude>io/netty/resolver/RoundRobin*</exclude>
+                  <exclude>io/netty/util/Domain*Mapping*</exclude>
+                  <exclude>io/netty/util/HashedWheelTimer*</exclude>
+                  <exclude>io/netty/util/NetUtilSubstitutions*</exclude>
+                  <exclude>io/netty/util/Version*</exclude>
+                  <exclude>io/netty/util/collection/Byte*</exclude>
+                  <exclude>io/netty/util/collection/Char*</exclude>
+                  <exclude>io/netty/util/collection/LongCollections*</exclude>
+                  <exclude>io/netty/util/collection/LongObjectHashMap*</exclude>
+                  <exclude>io/netty/util/collection/Short*</exclude>
+                  <exclude>io/netty/util/concurrent/NonStickyEventExecutorGroup*</exclude>
+                  <exclude>io/netty/util/concurrent/PromiseAggregator*</exclude>
+                  <exclude>io/netty/util/concurrent/UnorderedThreadPoolEventExecutor*</exclude>
+                  <exclude>io/netty/util/internal/*ReferenceCountUpdater*</exclude>
                   <exclude>io/netty/util/internal/Hidden*</exclude>
+                  <exclude>io/netty/util/internal/ObjectCleaner*</exclude>
+                  <exclude>io/netty/util/internal/PendingWrite*</exclude>
+                  <exclude>io/netty/util/internal/logging/CommonsLogger*</exclude>
+                  <exclude>io/netty/util/internal/svm/**</exclude>
                 </excludes>
               </filter>
             </filters>
@@ -539,7 +574,7 @@
         </plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
-        <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
+        <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin><artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version></plugin>
@@ -637,6 +672,7 @@
                         </tokenfilter>
                       </filterchain>
                     </loadresource>
+                    <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${project.build.directory}/reports/apidocs/META-INF"/>
                   </target>
                 </configuration>
               </execution>
@@ -849,7 +885,7 @@
       </modules>
     </profile>
 
-    <!-- Signs the published artifacts and uploads them to Maven Central: see CONTRIBUTING.md. -->
+    <!-- For apps/packaging/build-release. -->
     <profile>
       <id>release</id>
       <properties>
@@ -858,42 +894,9 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>release</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <rules>
-                    <requireReleaseVersion/>
-                    <requireProperty>
-                      <property>project.url</property>
-                      <regex>(?!.*[.]example).*</regex>
-                      <message>Replace synod.example in pom.xml by the address of the project.</message>
-                    </requireProperty>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sign</id>
-                <phase>install</phase>
-                <goals><goal>sign</goal></goals>
-                <configuration><skip>${maven.install.skip}</skip></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.sonatype.central</groupId>
-            <artifactId>central-publishing-maven-plugin</artifactId>
-            <extensions>true</extensions>
-            <configuration>
-              <skipPublishing>${maven.install.skip}</skipPublishing>
-            </configuration>
+            <!-- In the local repository, a trial would hide the published release of the same version. -->
+            <artifactId>maven-install-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
           </plugin>
         </plugins>
       </build>

@@ -78,7 +78,6 @@
                   <include>io.synod.modules:synod-admin-port</include>
                   <include>io.synod.modules:synod-commands</include>
                   <include>io.netty:netty-codec-http</include>
-                  <include>io.netty:netty-codec-compression</include>
                 </includes>
               </artifactSet>
               <createDependencyReducedPom>false</createDependencyReducedPom>

@@ -36,7 +36,6 @@
                   <include>io.synod.modules:synod-admin-port</include>
                   <include>io.synod:synod-metrics</include>
                   <include>io.netty:netty-codec-http</include>
-                  <include>io.netty:netty-codec-compression</include>
                   <include>com.fasterxml.jackson.core:*</include>
                   <include>io.micrometer:*</include>
                   <include>io.prometheus:*</include>
@@ -54,6 +53,11 @@
                     <exclude>META-INF/services/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
                   </excludes>
+                </filter>
+                <!-- Protocol Buffers, which the port does not serve. -->
+                <filter>
+                  <artifact>io.prometheus:prometheus-metrics-exposition-formats</artifact>
+                  <excludes><exclude>**</exclude></excludes>
                 </filter>
               </filters>
               <transformers combine.children="append">
@@ -86,6 +90,12 @@
                 <relocation>
                   <pattern>org.HdrHistogram</pattern>
                   <shadedPattern>synod.shaded.admin.org.HdrHistogram</shadedPattern>
+                </relocation>
+                <!-- Under its own name, it would look like the licence of the whole jar. -->
+                <relocation>
+                  <pattern>^META-INF/LICENSE[.]txt$</pattern>
+                  <shadedPattern>META-INF/HdrHistogram-LICENSE</shadedPattern>
+                  <rawString>true</rawString>
                 </relocation>
               </relocations>
             </configuration>

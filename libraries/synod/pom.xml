@@ -55,16 +55,70 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- For the Javadoc below. -->
+            <id>library-sources</id>
+            <phase>install</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${maven.javadoc.skip}</skip>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <!-- The tool reads whole packages, and the internal types of the starter would need all of Spring. -->
+                <sync todir="${project.build.directory}/spring">
+                  <fileset dir="../spring-boot-starter/src/main/java" includes="${stable.sources}"/>
+                </sync>
+                <pathconvert property="library.sources">
+                  <file file="${project.build.directory}/spring"/>
+                  <dirset dir="../.." includes="*/src/main/java,*/*/src/main/java"
+                          excludes="apps/**,examples/**,integration-tests/**,libraries/spring-boot-starter/**"/>
+                </pathconvert>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- What applications use, in one place. -->
-          <dependencySourceIncludes>
-            <include>io.synod:synod-api</include>
-            <include>io.synod:synod-runtime</include>
-          </dependencySourceIncludes>
+          <!-- The stable types of all artifacts. It reads their sources, because some of them depend on this one. -->
+          <includeDependencySources>false</includeDependencySources>
+          <sourcepath>${library.sources}</sourcepath>
+          <sourceFileIncludes>${stable.sources}</sourceFileIncludes>
+          <additionalOptions>
+            <additionalOption>-sourcepath "${library.sources}"</additionalOption>
+          </additionalOptions>
+          <!-- What these sources import. Only the Javadoc tool reads these jars. -->
+          <additionalDependencies>
+            <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.23</version></dependency>
+            <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
+            <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+            <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
+            <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
+            <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${opentelemetry.version}</version></dependency>
+            <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-context</artifactId><version>${opentelemetry.version}</version></dependency>
+            <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
+            <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></dependency>
+            <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+            <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version></dependency>
+            <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><version>${junit.version}</version></dependency>
+            <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version></dependency>
+            <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
+          </additionalDependencies>
+          <groups>
+            <group>
+              <title>Applications</title>
+              <packages>io.synod.runtime*:io.synod.typed*:io.synod.client:io.synod.metrics:io.synod.spring:io.synod.api:io.synod.api.abd:io.synod.api.host:io.synod.api.lease:io.synod.api.log:io.synod.api.membership:io.synod.api.memory:io.synod.api.model:io.synod.api.node:io.synod.api.replication</packages>
+            </group>
+            <group>
+              <title>Plugins</title>
+              <packages>io.synod.*</packages>
+            </group>
+            <group>
+              <title>Tests</title>
+              <packages>io.synod.junit:io.synod.testkit*</packages>
+            </group>
+          </groups>
         </configuration>
       </plugin>
     </plugins>

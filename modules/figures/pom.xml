@@ -27,6 +27,11 @@
     <resources>
       <!-- The diagrams of the simulator show the lines of the figures. -->
       <resource><directory>src/main/java</directory></resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
     </resources>
   </build>
 </project>

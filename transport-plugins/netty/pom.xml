@@ -49,6 +49,13 @@
                   <include>io.synod.modules:synod-transport-pipeline</include>
                 </includes>
               </artifactSet>
+              <filters combine.children="append">
+                <!-- The jar for the other processor has the same file. -->
+                <filter>
+                  <artifact>io.netty:netty-transport-native-epoll:jar:linux-aarch_64</artifact>
+                  <excludes><exclude>META-INF/maven/**</exclude></excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>

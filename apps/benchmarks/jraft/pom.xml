@@ -13,8 +13,8 @@
   <dependencyManagement>
     <dependencies>
       <!-- Those of SOFAJRaft. Synod asks for others, which its jars contain under other names. -->
-      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.18.0</version></dependency>
-      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>

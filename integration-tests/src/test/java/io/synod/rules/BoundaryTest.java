@@ -1,6 +1,7 @@
 package io.synod.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.format.Feature;
 import io.synod.api.node.Node;
@@ -10,7 +11,10 @@ import io.synod.rules.bad.boundary.Leaks;
 import io.synod.rules.bad.unmarked.Forgotten;
 import io.synod.server.Main;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +109,17 @@ class BoundaryTest {
         new SourceFile("new/pom.xml", "<module.name>io.synod.other</module.name>"),
         new SourceFile("unpublished/pom.xml", "")))).singleElement().asString()
         .startsWith("new/pom.xml");
+  }
+
+  @Test
+  void theMainJavadocHasExactlyTheStableTypes() throws IOException {
+    Path pages = SourceTree.root().resolve("libraries/synod/target/reports/apidocs");
+    assumeTrue(Files.exists(pages), "only 'mvn install -Pall' builds the Javadoc");
+    String index = Files.readString(pages.resolve("type-search-index.js"));
+
+    assertThat(Pattern.compile("\"p\":\"(.*?)\",\"l\":\"(.*?)\"").matcher(index).results())
+        .map(type -> type.group(1) + "." + type.group(2))
+        .hasSameElementsAs(types.stable().stream().map(Class::getCanonicalName).toList());
   }
 
   private static SourceFile source(String name, String text) {

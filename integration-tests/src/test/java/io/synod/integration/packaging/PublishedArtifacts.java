@@ -84,6 +84,10 @@ public final class PublishedArtifacts {
     return modules;
   }
 
+  Path jar(String name) {
+    return modules.get(name).resolve("target").resolve(name + "-" + version + ".jar");
+  }
+
   /** The class path of a project that has these dependencies, as Maven resolves it. */
   List<Path> classPath(String... artifacts) throws IOException, InterruptedException {
     return classPath(List.of(), artifacts);
@@ -132,9 +136,8 @@ public final class PublishedArtifacts {
         repository.resolve("io/synod").resolve(name).resolve(version));
     Files.copy(published(pom), home.resolve(name + "-" + version + ".pom"));
     if (!text.contains("<packaging>pom</packaging>")) {
-      String jar = name + "-" + version + ".jar";
-      Files.copy(pom.resolveSibling("target").resolve(jar), home.resolve(jar));
       modules.put(name, pom.getParent());
+      Files.copy(jar(name), home.resolve(jar(name).getFileName()));
     }
   }
 
