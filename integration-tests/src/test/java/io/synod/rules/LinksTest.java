@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.integration.packaging.ThisBuild;
+import io.synod.tools.cluster.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,16 @@ class LinksTest {
   @Test
   void allLinksResolve() throws IOException {
     assertThat(broken(SourceTree.root())).isEmpty();
+  }
+
+  @Test
+  void allLinksResolveInTheArchive() throws Exception {
+    assertThat(new ProcessBuilder("sh", "-c", "tar -xzf \"$0\"/synod-*.tar.gz --strip-components=1",
+        ThisBuild.packages().toString()).directory(sample.toFile()).start().waitFor()).isZero();
+    Directories.delete(sample.resolve("lib"));
+
+    assertThat(sample.resolve(INDEX)).exists();
+    assertThat(broken(sample)).isEmpty();
   }
 
   @Test

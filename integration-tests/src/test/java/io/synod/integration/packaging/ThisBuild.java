@@ -57,7 +57,7 @@ public final class ThisBuild {
   public static Path packages() {
     return once("packages",
         "\"$ROOT/apps/packaging/build-packages\" \"$ROOT/apps/server/target\" .",
-        "apps/packaging", "docs", "LICENSE", "SECURITY.md", "pom.xml",
+        "apps/packaging", "docs", "CHANGELOG.md", "LICENSE", "SECURITY.md", "pom.xml",
         "apps/server/target/synod-server.jar", "apps/server/target/lib").resolve("packages");
   }
 
