@@ -10,7 +10,8 @@ data:
     synod.cluster = main
     # The first members. Add later ones with 'synod members add'. Hosts join by themselves.
     synod.members = synod-0@synod-0.synod-nodes:7371,synod-1@synod-1.synod-nodes:7371,synod-2@synod-2.synod-nodes:7371
-    # Change this to false when the cluster runs. Otherwise pods with empty volumes may bootstrap a second, empty one.
+    # For production, change this to false now, and set SYNOD_BOOTSTRAP=true for the first start only: see 'A setting for one start'
+    # in docs/installation.md. Otherwise pods with empty volumes may bootstrap a second, empty one.
     synod.bootstrap = true
     synod.listen = 0.0.0.0:7371
     synod.resp.listen = 0.0.0.0:6371

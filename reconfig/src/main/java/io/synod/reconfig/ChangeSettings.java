@@ -24,9 +24,10 @@ public final class ChangeSettings {
   /** Whether a witness counts among those that confirm the store of a restarted node. */
   public static final Setting<Boolean> WITNESS_CONFIRMS_RESTART = Setting.flag(
       "synod.cheap.witness-confirms-restart", true,
-      "quorums cheap: a restarted node may continue with a witness alone, which notices if its"
-          + " data directory was rolled back by more than a minute; false: it waits for other"
-          + " nodes, which notice shorter rollbacks too");
+      "a witness may confirm the restart of a node, and so may the disks or databases that vote"
+          + " beside that node, with any quorums; they notice if its data directory was rolled back"
+          + " by more than a minute; false: it waits for other nodes, which notice shorter"
+          + " rollbacks too");
 
   /**
    * After which time without an answer an acceptor counts as failed, if a master keeps the
@@ -49,8 +50,9 @@ public final class ChangeSettings {
   /** Allows an empty store to found a cluster. */
   public static final Setting<Boolean> BOOTSTRAP = Setting.flag(
       "synod.bootstrap", true,
-      "whether a node or host with an empty data directory may bootstrap a new cluster; set it to"
-          + " false once the cluster runs, so that a lost disk cannot lead to a second one");
+      "whether a node or host with an empty data directory may bootstrap a new cluster; in"
+          + " production write false into every file, so that a lost disk cannot lead to a second"
+          + " cluster, and set SYNOD_BOOTSTRAP=true for the first start only");
 
   private ChangeSettings() {}
 

@@ -114,8 +114,8 @@ record KeyCheck(
 
   private static Refused lost(String what) {
     return new Refused(what + ": has it lost its data? Check " + MasterSettings.SERVERS.key()
-        + " and " + MasterSettings.KEY.key() + ". If the data is gone, see 'The master' in"
-        + " docs/variants.md");
+        + " and " + MasterSettings.KEY.key() + ". If the data is gone, see"
+        + " 'When the master fails' in docs/master.md");
   }
 
   /** Nodes may use different addresses in era 0. */

@@ -65,7 +65,8 @@ public final class LimitsCommand implements Callable<Integer> {
       @Option(names = "--max-kept-results", paramLabel = "BYTES",
           description = "size of results kept until clients have them") String maxKeptResults,
       @Option(names = "--max-data", paramLabel = "BYTES",
-          description = "size of data that the state machine may hold") String maxData) {
+          description = "size of data that the state machine may hold, if it enforces this limit")
+          String maxData) {
     ObjectNode wanted = new ObjectMapper().createObjectNode();
     if (sessionTimeout != null) {
       wanted.put("sessionTimeoutMillis", OptionValues.parse("--session-timeout", sessionTimeout,

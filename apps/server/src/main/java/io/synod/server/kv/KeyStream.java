@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
 
-/** The keys that have not expired, for a consumer; docs/following.md has the layout. */
+/** The keys that have not expired, for a consumer; docs/redis.md has the layout. */
 final class KeyStream extends WrittenPieces {
   private static final int VERSION = 1;
 

@@ -84,9 +84,9 @@ public final class ReplicationSettings {
   /** The largest size of the state machine's data. */
   public static final Setting<Long> MAX_DATA = Setting.bytes(
       "synod.replication.max-data", Limits.DEFAULT.dataBytes(), Limits.LEAST_BYTES,
-      Limits.MAX_BYTES, "bytes of data that the state machine may hold; above it only commands"
-          + " that delete are accepted; no limit by default if the state is on disk"
-          + OF_A_NEW_CLUSTER);
+      Limits.MAX_BYTES, "bytes of data that the state machine may hold, if it enforces this limit"
+          + " itself: the key-value server does, by refusing commands that add data, and typed"
+          + " states do not; no limit by default if the state is on disk" + OF_A_NEW_CLUSTER);
 
   /** The commands to skip. */
   public static final Setting<String> SKIP = Setting.text(
