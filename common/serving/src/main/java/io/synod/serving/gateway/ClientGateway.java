@@ -56,7 +56,7 @@ public final class ClientGateway implements ClientReceiver {
   }
 
   /** Where the gateway says what happens. */
-  public record Reports(EventLog log, Traffic traffic) {}
+  public record Reports(EventLog log, Traffic traffic, CommandSampler sampler) {}
 
   private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -69,6 +69,8 @@ public final class ClientGateway implements ClientReceiver {
   private final LongSupplier nanos;
   private final EventLog log;
   private final Traffic traffic;
+  private final CommandSampler sampler;
+  private final SampledCommand sampled;
   private final Map<ClientLink, ConnectedClient> clients = new ConcurrentHashMap<>();
   private final List<ConnectedClient> receivers = new ArrayList<>();
   /** The number of reads and new sessions that wait for an answer. */
@@ -86,6 +88,8 @@ public final class ClientGateway implements ClientReceiver {
     this.nanos = nanos;
     this.log = reports.log();
     this.traffic = reports.traffic();
+    this.sampler = reports.sampler();
+    this.sampled = new SampledCommand(sampler);
     this.countedNanos = nanos.getAsLong() - COUNT_NANOS;
     this.self = self;
     this.cluster = cluster;
@@ -104,12 +108,15 @@ public final class ClientGateway implements ClientReceiver {
         client.send(busy.get());
         return;
       }
+    } else if (message instanceof ClientMessage.Submit submit && !submit.commands().isEmpty()) {
+      sampler.submitted(message);
     }
     int weight = MessageSizes.of(message);
     long before = from.addRequested(weight);
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
     if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
       taken(from, message, weight);
+      sampler.dropped(message);
       count(message, Traffic.Answer.OVERLOADED);
       client.send(refusal(message, Kind.OVERLOADED, fits ? "too many bytes of requests wait at "
           + self
@@ -165,8 +172,13 @@ public final class ClientGateway implements ClientReceiver {
     // A client that gets no answer turns to another node, and is never sent an error.
     gone.sessions().values().stream().filter(SessionReplies::isUnanswered)
         .forEach(left -> traffic.count(Traffic.Answer.UNKNOWN));
-    gone.sessions().forEach(machine::detach);
+    gone.sessions().forEach(this::detach);
     gone.sessions().clear();
+  }
+
+  private void detach(long session, SessionReplies replies) {
+    sampled.end(session);
+    machine.detach(session, replies);
   }
 
   /** Sends the replies of a turn. Called on the loop at the end of the turn. */
@@ -193,6 +205,8 @@ public final class ClientGateway implements ClientReceiver {
       taken(client, message, weight);
       if (client.isOpen()) {
         gateway.handle(client, message);
+      } else {
+        gateway.sampler.dropped(message);
       }
     }
 
@@ -203,6 +217,7 @@ public final class ClientGateway implements ClientReceiver {
   }
 
   private void handle(ConnectedClient client, ClientMessage message) {
+    sampled.onRequest(message);
     if (message instanceof ClientMessage.Ping) {
       tellMembers(client); // at each ping, because an overloaded node refuses the greeting, too
     }
@@ -234,7 +249,7 @@ public final class ClientGateway implements ClientReceiver {
     client.sessions().entrySet().removeIf(each -> {
       boolean left = each.getKey() != session && each.getValue().isComplete();
       if (left) {
-        machine.detach(each.getKey(), each.getValue());
+        detach(each.getKey(), each.getValue());
       }
       return left;
     });
@@ -418,6 +433,7 @@ public final class ClientGateway implements ClientReceiver {
   }
 
   private void send(ConnectedClient client, ClientMessage message) {
+    sampled.onReply(message);
     if (client.isOpen()) {
       if (client.reply(message)) {
         receivers.add(client);

@@ -161,7 +161,7 @@ final class LogNode implements NodeKind<Node> {
         new ClientGuide(config.node(), layers.configurations(), core.report()::status,
             config.get(RuntimeSettings.ADVERTISE_MEMBERS), System::nanoTime),
         System::nanoTime, new ClientGateway.Reports(
-            new NodeLog(SafeLog.of(ClientGateway.class), config.node()), traffic));
+            new NodeLog(SafeLog.of(ClientGateway.class), config.node()), traffic, measurements));
     if (!threads.shared()) {
       traffic.connectionsFrom(clients::connections);
     }

@@ -9,6 +9,7 @@ import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.replication.Outcome;
 import io.synod.api.transport.Transport;
 import io.synod.security.SafeLog;
+import io.synod.serving.gateway.CommandSampler;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * Measures a node for its {@link NodeObserver}s. It follows one command at a time, so that the
  * others cost only the check whether one is followed. Without an observer nothing is measured.
  */
-public final class Measurements {
+public final class Measurements implements CommandSampler {
   public static final Measurements NONE = new Measurements(List.of());
 
   private static final SafeLog LOG = SafeLog.of(Measurements.class);
@@ -78,7 +79,7 @@ public final class Measurements {
     }
   }
 
-  /** A command is submitted, on any thread. */
+  @Override
   public void submitted(Object request) {
     if (isOn() && followed.get() == null) {
       long now = System.nanoTime();
@@ -89,18 +90,22 @@ public final class Measurements {
     }
   }
 
-  /** The loop takes a command. */
-  public void started(Object request) {
-    if (followed.get() == request) {
-      started = System.nanoTime();
+  @Override
+  public boolean started(Object request) {
+    if (followed.get() != request) {
+      return false;
     }
+    started = System.nanoTime();
+    applying = InstanceId.NONE; // a client may repeat a command that was applied before
+    return true;
   }
 
-  /** The command gets no outcome, or none that shows its way. */
+  @Override
   public void dropped(Object request) {
     followed.compareAndSet(request, null);
   }
 
+  @Override
   public void answered(Object request, Outcome outcome) {
     if (followed.get() != request) {
       return;

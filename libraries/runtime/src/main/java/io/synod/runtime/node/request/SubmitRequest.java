@@ -31,8 +31,8 @@ public final class SubmitRequest extends Request implements Consumer<Outcome> {
 
   @Override
   public void run() {
-    access.measurements().started(this);
     access.requests().waiting().add(this);
+    access.measurements().started(this);
     Optional<String> outage = access.outage().get();
     Optional<String> full =
         access.requests().refusalByDisk(command.length, () -> access.freesSpace().test(command));

@@ -10,6 +10,7 @@ import io.synod.serving.LoopQueue;
 import io.synod.serving.LoopTask;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.ClientGuide;
+import io.synod.serving.gateway.CommandSampler;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -38,7 +39,8 @@ public final class GatewayLoop implements LoopQueue {
     ClientGuide guide = new ClientGuide(context.self(), replica.layers().configurations(),
         replica.core().report()::status, random.nextBoolean(), context.clock()::nanos);
     return new ClientGateway(context.self(), "simulated", new GatewayLoop(turns), machine, limits,
-        guide, context.clock()::nanos, new ClientGateway.Reports(context.log(), new Traffic()));
+        guide, context.clock()::nanos,
+        new ClientGateway.Reports(context.log(), new Traffic(), CommandSampler.OFF));
   }
 
   /** The heap for waiting requests, and again for answers: sometimes only enough for a few. */
