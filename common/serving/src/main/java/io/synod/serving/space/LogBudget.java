@@ -54,21 +54,27 @@ public final class LogBudget {
 
   /** The disk has so much space for logs now. Also notices less memory, and more logs. */
   public synchronized void review(long diskBytes) {
-    long before = disk;
-    disk = Math.min(journal, diskBytes);
-    // An idle host would otherwise visit thousands of logs several times a second.
-    if (written.get() > 0 || disk != before || memory.getAsLong() != heap || hasNewLogs) {
-      review();
+    long onDisk = Math.min(journal, diskBytes);
+    // A renewal visits thousands of idle logs, so writes cause one only when they add up.
+    if (onDisk != disk || memory.getAsLong() != heap || hasNewLogs) {
+      renew(onDisk);
     }
   }
 
-  private synchronized void review() {
+  private synchronized void renewAfterWrites() {
+    renew(disk);
+  }
+
+  private void renew(long onDisk) {
     hasNewLogs = false;
     // Older writes fade so that all of them add up to the window.
     double kept = (double) window / (window + written.getAndSet(0));
+    long heapBefore = heap;
+    long diskBefore = disk;
     heap = memory.getAsLong();
+    disk = onDisk;
     for (Share share : shares) {
-      share.renew(kept);
+      share.renew(kept, Math.max(heap, heapBefore), Math.max(disk, diskBefore));
     }
   }
 
@@ -92,13 +98,13 @@ public final class LogBudget {
       latest.addAndGet(bytes);
       total.addAndGet(bytes);
       if (written.addAndGet(bytes) >= window / STEPS) {
-        review();
+        renewAfterWrites();
       }
     }
 
-    private void renew(double kept) {
-      mostMemory = Math.max(mostMemory, share() * heap);
-      mostDisk = Math.max(mostDisk, share() * disk);
+    private void renew(double kept, long largestHeap, long largestDisk) {
+      mostMemory = Math.max(mostMemory, share() * largestHeap);
+      mostDisk = Math.max(mostDisk, share() * largestDisk);
       latest.updateAndGet(bytes -> (long) (bytes * kept));
       double inHeap = share() * heap;
       double onDisk = share() * disk;

@@ -62,6 +62,33 @@ class LogBudgetTest {
   }
 
   @Test
+  void aFewWritesDoNotRenewTheSharesOfIdleLogs() {
+    logs.get(0).write(10);
+    budget.review(JOURNAL);
+
+    Stream<Double> shares = Stream.generate(() -> {
+      logs.get(1).share.wrote(1_000);
+      budget.review(JOURNAL);
+      return logs.get(0).share.share();
+    });
+
+    assertThat(shares.limit(100).distinct().count()).isOne();
+  }
+
+  @Test
+  void aLogThatHasGrownSinceItsLastRenewalGivesWay() {
+    Log log = logs.get(0);
+    log.write(1);
+    budget.review(JOURNAL);
+    log.write(30);
+
+    memory = MEMORY / 4;
+    budget.review(JOURNAL);
+
+    assertThat(log.held).isLessThanOrEqualTo(log.share.memory());
+  }
+
+  @Test
   void anIdleLogIsToldOnceOfAFullDisk() {
     Log idle = logs.get(0);
     idle.write(10);
