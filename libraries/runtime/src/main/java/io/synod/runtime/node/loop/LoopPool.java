@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -35,10 +36,18 @@ public final class LoopPool implements AutoCloseable {
   private final ScheduledThreadPoolExecutor alarms;
   private final RoundQueue rounds;
   private final Outlet outlet;
+  private final LongSupplier turnClock;
 
   /** {@code name} begins the names of the threads. {@code host} carries the loops' messages. */
   @SuppressWarnings("FutureReturnValueIgnored") // resizing does not fail
   public LoopPool(String name, EventLoop host) {
+    this(name, host, System::nanoTime);
+    alarms.scheduleWithFixedDelay(this::resize, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Measures the turns with that clock, and leaves it to the caller to {@link #resize}. */
+  LoopPool(String name, EventLoop host, LongSupplier turnClock) {
+    this.turnClock = turnClock;
     threads = new ThreadPoolExecutor(size, size, SPARE_SECONDS, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
         new ThreadPoolExecutor.DiscardPolicy());
@@ -50,20 +59,23 @@ public final class LoopPool implements AutoCloseable {
       return thread;
     }, new ThreadPoolExecutor.DiscardPolicy());
     alarms.setRemoveOnCancelPolicy(true);
-    alarms.scheduleWithFixedDelay(this::resize, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
    * A pause of the JVM makes all turns look long. The threads that it adds must end also while
    * there is work for them, or they would leave the loop of the host no processor time.
    */
-  private void resize() {
+  void resize() {
     workers.forEach(Worker::noteLongTurn);
     int needed = sizeWith(Worker::isHeld);
     int allowed = Math.max(needed, sizeWith(Worker::mayTakeLong));
     threads.setMaximumPoolSize(Math.max(allowed, threads.getCorePoolSize()));
     threads.setCorePoolSize(needed);
     threads.setMaximumPoolSize(allowed);
+  }
+
+  int spareThreads() {
+    return threads.getCorePoolSize() - size;
   }
 
   private int sizeWith(Predicate<Worker> replaced) {
@@ -130,20 +142,20 @@ public final class LoopPool implements AutoCloseable {
     void noteLongTurn() {
       Share current = share;
       if (current != null && busyNanos() >= RUNNING_NANOS) {
-        current.slowUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(SPARE_SECONDS);
+        current.slowUntil = turnClock.getAsLong() + TimeUnit.SECONDS.toNanos(SPARE_SECONDS);
       }
     }
 
     /** Whether it waits within a turn, or runs a loop that has had a long turn lately. */
     boolean mayTakeLong() {
       Share current = share;
-      return current != null && (current.slowUntil - System.nanoTime() > 0
+      return current != null && (current.slowUntil - turnClock.getAsLong() > 0
           || getState() == State.WAITING || getState() == State.TIMED_WAITING);
     }
 
     long busyNanos() {
       long since = busySince;
-      return since == IDLE ? 0 : System.nanoTime() - since;
+      return since == IDLE ? 0 : turnClock.getAsLong() - since;
     }
   }
 
@@ -161,7 +173,7 @@ public final class LoopPool implements AutoCloseable {
     private ScheduledFuture<?> alarm;
     private long alarmNanos;
     /** For the thread that resizes the pool. */
-    private long slowUntil = System.nanoTime();
+    private long slowUntil = turnClock.getAsLong();
 
     Share(EventLoop loop) {
       this.loop = loop;
@@ -184,7 +196,7 @@ public final class LoopPool implements AutoCloseable {
     public void run() {
       Worker worker = (Worker) Thread.currentThread();
       state.set(SCHEDULED);
-      worker.busySince = System.nanoTime();
+      worker.busySince = turnClock.getAsLong();
       worker.share = this;
       running = worker;
       // The timer of an alarm may be cancelled, and the task of a wake-up may have run already.

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +73,30 @@ class LoopPoolTest {
     released.complete(null);
 
     await().atMost(PATIENCE).until(() -> used.stream().filter(Thread::isAlive).count() <= usual);
+  }
+
+  @Test
+  void aLoopThatHasComputedForLongLatelyGetsItsSpareThreadSooner() {
+    AtomicLong now = new AtomicLong();
+    try (LoopPool manual = new LoopPool("manual", new EventLoop("host", timers, 0), now::get)) {
+      EventLoop loop = new EventLoop("loop", timers, manual);
+      loop.start(new Nothing(), mock(Transport.class), () -> {}, failure -> {});
+      IntUnaryOperator sparesInTurnOf = millis -> {
+        CompletableFuture<Integer> spares = new CompletableFuture<>();
+        loop.post(() -> {
+          now.addAndGet(Duration.ofMillis(millis).toNanos());
+          manual.resize();
+          spares.complete(manual.spareThreads());
+        });
+        await().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE)
+            .until(() -> spares.isDone() && loop.thread() == null);
+        return spares.join();
+      };
+
+      assertThat(IntStream.of(50, 600, 50, 1).map(sparesInTurnOf)).containsExactly(0, 1, 1, 0);
+      now.addAndGet(Duration.ofMinutes(1).toNanos());
+      assertThat(sparesInTurnOf.applyAsInt(50)).isZero();
+    }
   }
 
   private static void workForEver(EventLoop loop) {
