@@ -103,6 +103,9 @@ spec:
           # RocksDB, the buffers of connections, and the JVM.
           env:
             - {name: SYNOD_JAVA_OPTS, value: -Xmx3g}
+          # Settings for one start, such as SYNOD_BOOTSTRAP.
+          envFrom:
+            - configMapRef: {name: synod-once, optional: true}
           resources:
             requests: {cpu: 500m, memory: 5Gi}
             limits: {memory: 5Gi}
