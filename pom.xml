@@ -488,7 +488,6 @@
                   <exclude>io/netty/handler/codec/MessageToMessageCodec*</exclude>
                   <exclude>io/netty/handler/codec/ProtocolDetection*</exclude>
                   <exclude>io/netty/handler/codec/Replaying*</exclude>
-                  <exclude>io/netty/handler/codec/base64/*coder*</exclude>
                   <exclude>io/netty/handler/codec/bytes/**</exclude>
                   <exclude>io/netty/handler/codec/http/*/*.class</exclude>
                   <exclude>io/netty/handler/codec/http/websocketx/**</exclude>

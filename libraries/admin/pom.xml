@@ -42,7 +42,6 @@
                   <include>org.hdrhistogram:*</include>
                 </includes>
               </artifactSet>
-              <createSourcesJar>false</createSourcesJar>
               <filters combine.children="append">
                 <!-- These files describe the libraries under their own names. -->
                 <filter>
@@ -52,6 +51,8 @@
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
+                    <!-- The jar of sources has only those of Synod. -->
+                    <exclude>%regex[(com|org|io.micrometer|io.prometheus).*[.]java]</exclude>
                   </excludes>
                 </filter>
                 <!-- Protocol Buffers, which the port does not serve. -->
