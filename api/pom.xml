@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-api</artifactId>
   <name>Synod API</name>
+  <description>The types that applications and plugins compile against. Needs only the JDK.</description>
   <properties>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <module.name>io.synod.api</module.name>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-admin</artifactId>
   <name>Synod admin</name>
+  <description>The admin port of a node or host: health probes, metrics, a dashboard and the routes for the command line.</description>
   <properties>
     <module.name>io.synod.admin</module.name>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-client</artifactId>
   <name>Synod client</name>
+  <description>A client for programs that are not nodes.</description>
   <properties>
     <module.name>io.synod.client</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-metrics</artifactId>
   <name>Synod metrics</name>
+  <description>Metrics of nodes and hosts for Micrometer, and traces for OpenTelemetry.</description>
   <properties>
     <module.name>io.synod.metrics</module.name>
   </properties>

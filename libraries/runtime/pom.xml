@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-runtime</artifactId>
   <name>Synod runtime</name>
+  <description>Assembles and runs nodes and hosts. Applications depend on the artifact synod instead.</description>
   <properties>
     <module.name>io.synod.runtime</module.name>
     <test.agent>"-javaagent:${org.mockito:mockito-core:jar}"</test.agent>

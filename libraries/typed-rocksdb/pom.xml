@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-typed-rocksdb</artifactId>
   <name>Synod typed tables on RocksDB</name>
+  <description>Keeps the tables of a typed state on disk, in RocksDB.</description>
   <properties>
     <module.name>io.synod.typed.rocksdb</module.name>
   </properties>

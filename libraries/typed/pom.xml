@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-typed</artifactId>
   <name>Synod typed state machines</name>
+  <description>A replicated state, its commands and its queries as Java records.</description>
   <properties>
     <module.name>io.synod.typed</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-figures</artifactId>
   <name>Synod modules: figures</name>
+  <description>The algorithms of the papers as executable figures.</description>
   <properties>
     <module.name>io.synod.figures</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-disk</artifactId>
   <name>Synod storage: disk</name>
+  <description>Shared disks as acceptors, for Disk Paxos.</description>
   <properties>
     <module.name>io.synod.storage.disk</module.name>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-etcd</artifactId>
   <name>Synod storage: etcd</name>
+  <description>A witness in etcd.</description>
   <properties>
     <module.name>io.synod.storage.etcd</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-jdbc</artifactId>
   <name>Synod storage: jdbc</name>
+  <description>SQL databases as acceptors.</description>
   <properties>
     <module.name>io.synod.storage.jdbc</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-kubernetes</artifactId>
   <name>Synod storage: kubernetes</name>
+  <description>A witness in a ConfigMap of Kubernetes.</description>
   <properties>
     <module.name>io.synod.storage.kubernetes</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-rocksdb</artifactId>
   <name>Synod storage: rocksdb</name>
+  <description>Keeps the journal of a node in RocksDB.</description>
   <properties>
     <module.name>io.synod.storage.rocksdb</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-storage-s3</artifactId>
   <name>Synod storage: s3</name>
+  <description>A witness in an S3 bucket.</description>
   <properties>
     <module.name>io.synod.storage.s3</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-testkit</artifactId>
   <name>Synod testkit: contract tests of plugins</name>
+  <description>Contract tests for plugins, and the simulator.</description>
   <properties>
     <module.name>io.synod.testkit</module.name>
   </properties>

@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-linearizability</artifactId>
   <name>Synod testkit: linearizability checker</name>
+  <description>Checks whether a history of operations is linearizable.</description>
   <properties>
     <module.name>io.synod.linearizability</module.name>
   </properties>

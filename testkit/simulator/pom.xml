@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-simulator</artifactId>
   <name>Synod testkit: simulator and oracles</name>
+  <description>Runs a state machine in a simulated cluster with faults, and replays each failure.</description>
   <properties>
     <module.name>io.synod.simulator</module.name>
   </properties>

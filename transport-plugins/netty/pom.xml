@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-transport-netty</artifactId>
   <name>Synod transport: netty</name>
+  <description>Connects nodes and clients over TCP and TLS. Contains a relocated Netty.</description>
   <properties>
     <module.name>io.synod.transport.netty</module.name>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->

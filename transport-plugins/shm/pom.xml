@@ -11,6 +11,7 @@
   </parent>
   <artifactId>synod-transport-shm</artifactId>
   <name>Synod transport: shm</name>
+  <description>Connects the nodes of one machine through shared memory.</description>
   <properties>
     <module.name>io.synod.transport.shm</module.name>
   </properties>
