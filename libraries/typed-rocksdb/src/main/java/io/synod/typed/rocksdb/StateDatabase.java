@@ -59,6 +59,8 @@ final class StateDatabase implements SortedBytes {
   /** The filter of a memtable is allocated at once, so only the first databases get a large one. */
   private static final int LARGE_FILTERS = 8;
   private static final long BLOCK_BYTES = 8L << 10;
+  /** The default of a later RocksDB could be one that the previous release cannot read. */
+  private static final int TABLE_FORMAT = 7;
   private static final double FILTER_BITS = 10;
 
   private final Path directory;
@@ -124,6 +126,7 @@ final class StateDatabase implements SortedBytes {
   private Options options() {
     return own(new Options()).setCreateIfMissing(true)
         .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(BLOCK_BYTES)
+            .setFormatVersion(TABLE_FORMAT)
             // Indexes and filters grow with the data, so they are in the cache, in small parts.
             .setBlockCache(budget.join(this)).setCacheIndexAndFilterBlocks(true)
             .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.NativeLibraryLoader;
@@ -38,6 +39,8 @@ final class Database {
   static final byte[] FORMAT = {0, 1};
 
   private static final int VERSION = 1;
+  /** The default of a later RocksDB could be one that the previous release cannot read. */
+  private static final int TABLE_FORMAT = 7;
   private static final byte[] IDENTITY = {0};
 
   private final Path directory;
@@ -130,6 +133,7 @@ final class Database {
         .setParanoidChecks(true)
         .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
         .setCompressionType(CompressionType.NO_COMPRESSION)
+        .setTableFormatConfig(new BlockBasedTableConfig().setFormatVersion(TABLE_FORMAT))
         .setWriteBufferSize(memtable)
         .setKeepLogFileNum(2)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
