@@ -83,6 +83,14 @@ class PackagesTest {
     assertThat(home.resolve("data")).isDirectoryRecursivelyContaining("glob:**/CURRENT");
   }
 
+  @Test
+  void eachLibraryOfTheArchiveHasItsLicenceOrIsListed() throws Exception {
+    String listed = Files.readString(unpack("licences").resolve("THIRD-PARTY"));
+    // The names of a jar's files are not compressed.
+    assertThat(run("cd licences/lib; grep -LiE 'META-INF/[a-z./-]*licen[sc]e' *.jar").lines())
+        .isNotEmpty().allMatch(jar -> listed.contains("\n" + jar.split("-")[0]));
+  }
+
   /** Starts a server with the configuration of the package, uses it, and stops it. */
   private static void setAndStop(
       Path home, List<Integer> ports, String key, Map<String, String> environment)
