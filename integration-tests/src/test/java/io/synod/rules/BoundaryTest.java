@@ -116,10 +116,11 @@ class BoundaryTest {
     Path pages = SourceTree.root().resolve("libraries/synod/target/reports/apidocs");
     assumeTrue(Files.exists(pages), "only 'mvn install -Pall' builds the Javadoc");
     String index = Files.readString(pages.resolve("type-search-index.js"));
+    Pattern topLevel = Pattern.compile("\"p\":\"([\\w.]+)\",\"l\":\"(\\w+)\"");
 
-    assertThat(Pattern.compile("\"p\":\"(.*?)\",\"l\":\"(.*?)\"").matcher(index).results())
+    assertThat(topLevel.matcher(index).results())
         .map(type -> type.group(1) + "." + type.group(2))
-        .hasSameElementsAs(types.stable().stream().map(Class::getCanonicalName).toList());
+        .hasSameElementsAs(types.stable().stream().map(Class::getName).toList());
   }
 
   private static SourceFile source(String name, String text) {
