@@ -11,6 +11,7 @@ import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -76,6 +77,12 @@ public final class Notices {
   public boolean withoutVote(NodeId id) {
     Heard report = heard.get(id);
     return report != null && isRecent(report) && report.notice().withoutVote();
+  }
+
+  /** The age in nanoseconds of that member's last notice, if it said that it has no vote. */
+  public Optional<Long> lastSaidWithoutVote(NodeId id) {
+    return Optional.ofNullable(heard.get(id)).filter(report -> report.notice().withoutVote())
+        .map(report -> context.clock().nanos() - report.atNanos());
   }
 
   /** The state of that member's disk, as far as it has reported it. */

@@ -16,6 +16,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.MemberText;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
+import io.synod.node.peers.Notices;
 import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.store.StoreChecks;
@@ -45,6 +46,7 @@ public final class MemberView {
   private final ConnectedPeers peers;
   private final FailureDetector detector;
   private final MemberDisks disks;
+  private final Notices notices;
   private final SettingsAgreement settings;
   private final PresentTolerance tolerance;
 
@@ -60,6 +62,7 @@ public final class MemberView {
     this.peers = peers.connected();
     this.detector = peers.detector();
     this.disks = peers.disks();
+    this.notices = peers.notices();
     this.settings = settings;
     this.tolerance = new PresentTolerance(settings.rules(), peers.absent());
   }
@@ -174,8 +177,15 @@ public final class MemberView {
     boolean process = active.member(id).filter(Member::isProcess).isPresent();
     return active.isAuxiliary(context.self()) || process && active.isAuxiliary(id)
         && !(active.mayLead(context.self()) && detector.hasMissedCheck(id))
+        && !hasFallenSilentWithoutVote(id)
         && active.acceptors().stream().filter(main -> !active.isAuxiliary(main))
             .allMatch(detector::isAlive);
+  }
+
+  /** Its notice lapses, but that is no sign of a vote if nothing else has come from it either. */
+  private boolean hasFallenSilentWithoutVote(NodeId id) {
+    return !notices.withoutVote(id) && notices.lastSaidWithoutVote(id)
+        .filter(age -> !detector.hasReportedSince(id, age - 1)).isPresent();
   }
 
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
