@@ -195,8 +195,13 @@ final class InboundConnection extends FrameReader {
   }
 
   private void refuse(ChannelHandlerContext ctx, String caller, String reason, byte[] answer) {
-    inboundConnections.log().warn("refused", caller + host(ctx), "refuses " + caller + " from "
-        + ctx.channel().remoteAddress() + ": " + reason);
+    String line = "refuses " + caller + " from " + ctx.channel().remoteAddress() + ": " + reason;
+    if (reason.contains(Handshake.NO_MEMBER)) {
+      // A new member may learn of its era before this node does. The caller warns if that lasts.
+      inboundConnections.log().info("unknown", caller + host(ctx), line);
+    } else {
+      inboundConnections.log().warn("refused", caller + host(ctx), line);
+    }
     stopReading();
     ctx.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);
   }
