@@ -50,6 +50,15 @@ class NettyTransportTest extends FramedTransportContract {
   }
 
   @Test
+  void onlyTheCallerWarnsThatItIsNoMember() throws Exception {
+    TransportNode early = node("n4");
+    early.knows(n1());
+    early.sendsUntilBothSpeak(n1());
+    assertThat(n1().says("refuses node n4")).startsWith(TransportNode.INFO);
+    assertThat(early.says("n4 is no member")).doesNotStartWith(TransportNode.INFO);
+  }
+
+  @Test
   void theThreadsEndWithTheNode() throws Exception {
     n1().knows(NodeId.of("named"), new PeerAddress("localhost", n2().address().port()));
     n1().send(NodeId.of("named"), new ReadIndex(1));
