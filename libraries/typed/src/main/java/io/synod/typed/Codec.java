@@ -12,6 +12,7 @@ import io.synod.typed.commit.Transactions;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Arrays;
@@ -36,6 +37,7 @@ final class Codec {
   static final String MALFORMED = "the bytes are no ";
 
   private static final int VERSION_BYTES = 2;
+  private static final int FEW_BYTES = 512;
   private static final int MAX_REQUEST_DEPTH = 100;
   /** A state and a result contain what commands contained, inside other records. */
   static final int MAX_DEPTH = 150;
@@ -64,7 +66,9 @@ final class Codec {
   };
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
   private final ValueCodecs values;
-  /** Kept for its buffer. A decoder is cheaper to create than to point at other bytes. */
+  /** Copying a few bytes is cheaper than a new decoder, and than pointing one at other bytes. */
+  private final Decoder ofFewBytes = new Decoder(kryo, new byte[FEW_BYTES]);
+  /** Kept for its buffer. */
   private final Encoder encoder = new Encoder(kryo);
   private final Encoder compared = new ComparedEncoder(kryo);
 
@@ -261,22 +265,23 @@ final class Codec {
    * @throws IllegalArgumentException if the bytes need another version or are malformed
    */
   <T> T decode(Class<T> family, byte[] bytes, int active) {
-    return decode(family, bytes, active, Feature.HIGHEST_LEVEL);
+    return decode(family, bytes, active, Repertoire.REQUEST);
   }
 
   /** The same for a command in a log of that format. */
-  <T> T decode(Class<T> family, byte[] bytes, int active, int logFormat) {
-    return decode(
-        family, active, new Decoder(kryo, bytes, logFormat, Repertoire.REQUEST.in(logFormat)));
+  <T> T decode(Class<T> family, ByteBuffer bytes, int active, int logFormat) {
+    Decoder in = bytes.remaining() <= FEW_BYTES ? ofFewBytes
+        : new Decoder(kryo, new byte[bytes.remaining()]);
+    return decode(family, active, in.restart(bytes, logFormat, Repertoire.REQUEST.in(logFormat)));
   }
 
   /** The same for what no client has sent. */
   <T> T decode(Class<T> family, byte[] bytes, int active, Repertoire allowed) {
-    return decode(family, active, new Decoder(kryo, bytes, Feature.HIGHEST_LEVEL, allowed));
+    return decode(family, active, decoder(bytes, allowed));
   }
 
   private <T> T decode(Class<T> family, int active, Decoder decoder) {
-    int version = version(decoder.getBuffer());
+    int version = decoder.limit() < VERSION_BYTES ? 0 : version(decoder.getBuffer());
     if (version > active) {
       throw new IllegalArgumentException("it needs version " + version
           + " of the application, but version " + active + " is active");
@@ -292,6 +297,11 @@ final class Codec {
       throw malformed(family, version, e);
     }
     throw malformed(family, version, null);
+  }
+
+  private Decoder decoder(byte[] bytes, Repertoire allowed) {
+    return bytes.length > FEW_BYTES ? new Decoder(kryo, bytes, allowed)
+        : ofFewBytes.restart(ByteBuffer.wrap(bytes), Feature.HIGHEST_LEVEL, allowed);
   }
 
   private static int maxDepth(Class<?> type) {
@@ -374,7 +384,7 @@ final class Codec {
   /** Throws a {@link ResultNotEncodedException} if there is no result. */
   Object decodeResult(Object request, byte[] bytes) {
     kryo.setMaxDepth(MAX_DEPTH);
-    return readResult(request, new Decoder(kryo, bytes));
+    return readResult(request, decoder(bytes, Repertoire.FULL));
   }
 
   /** Whether an answer that can be decoded has the mark of {@link ContextUse}. */

@@ -3,29 +3,28 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import io.synod.api.format.Feature;
 import io.synod.api.heap.HeapClaim;
+import io.synod.api.heap.HeapShortException;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
-import io.synod.api.storage.ContentHash;
-import java.math.BigInteger;
-import java.security.MessageDigest;
 import java.util.Collection;
+import java.util.LinkedList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Turns equal states into the same bytes. For that it builds the state a second time, except for
- * the immutable elements of large collections. It claims the heap for each step first, and throws
- * {@link HeapShortException} if it does not get it.
+ * the immutable elements of large collections, and if possible for these collections themselves.
+ * It claims the heap for each step first, and throws {@link HeapShortException} if it does not get
+ * it.
  */
 final class ComparedState {
-  /** Follows {@link CanonicalEncoder#FORM}, which earlier releases compare. */
-  private static final int HASHED_FORM = 2;
+  /** Above {@link CanonicalEncoder#FORM}, which earlier releases compare; rises like that. */
+  private static final int HASHED_FORM = 3;
   private static final int LARGE = 64;
   /** The node of a set or map, and its place in a table that grows. */
   private static final long ENTRY_BYTES = 64;
@@ -48,19 +47,46 @@ final class ComparedState {
     return new LogicalState(
         types.version() + " (typed " + (hashed ? HASHED_FORM : CanonicalEncoder.FORM) + ")",
         stream -> {
-          try (HeapClaim claim = new HeapClaim(heap)) {
-            claim.add(view.bytesOfCopy());
-            Encoder written = types.use(codec -> {
-              Kryo kryo = codec.forState();
-              Encoder out = hashed ? new Hashing(kryo, claim) : new Sorting(kryo, claim);
-              out.object(SnapshotFormat.read(new Filling(kryo, view.draft())));
-              return out;
-            });
-            stream.write(written.getBuffer(), 0, written.position());
-          }
+          Encoder written = withStandIns(types, view, hashed, heap)
+              .orElseGet(() -> encode(types, view, hashed, heap, Optional.empty()));
+          stream.write(written.getBuffer(), 0, written.position());
         });
   }
 
+  /** Empty if the records of the application need the real collections. */
+  private static Optional<Encoder> withStandIns(
+      Types<?> types, View view, boolean hashed, Supplier<HeapUse> heap) {
+    StandIns standIns = new StandIns();
+    try {
+      Encoder written = encode(types, view, hashed, heap, Optional.of(standIns));
+      return standIns.areTouched() ? Optional.empty() : Optional.of(written);
+    } catch (HeapShortException e) {
+      throw e;
+    } catch (RuntimeException | AssertionError e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Encoder encode(Types<?> types, View view, boolean hashed, Supplier<HeapUse> heap,
+      Optional<StandIns> standIns) {
+    try (HeapClaim claim = new HeapClaim(heap)) {
+      claim.add(view.bytesOfCopy());
+      return types.use(codec -> {
+        Kryo kryo = codec.forState();
+        Object copy = SnapshotFormat.read(new Filling(kryo, view.draft(), standIns, claim));
+        standIns.ifPresent(StandIns::open);
+        Encoder out = hashed ? new Hashing(kryo, claim) : new Sorting(kryo, claim);
+        out.object(copy);
+        return out;
+      });
+    }
+  }
+
+  private static long bytesOfEntry(Object container) {
+    return container instanceof RandomAccess ? PLACE_BYTES : ENTRY_BYTES;
+  }
+
+  /** {@code bytesOfCopy} does not count the postponed collections. */
   private record View(Draft draft, long bytesOfCopy) {}
 
   /** Unlike in a snapshot, a collection that is a view of another one counts by its content. */
@@ -75,14 +101,6 @@ final class ComparedState {
     }
   }
 
-  /** A buffer doubles when it is full, and its content is then there twice. */
-  private static void claimGrowth(Encoder out, int required, HeapClaim claim) {
-    int size = out.getBuffer().length;
-    if (size - out.position() < required) {
-      claim.add(2L * Math.max(size, required));
-    }
-  }
-
   /** Claims the heap for a draft, and estimates that for the objects of the copy. */
   private static final class Measuring extends DraftEncoder {
     private final HeapClaim claim;
@@ -94,9 +112,8 @@ final class ComparedState {
     }
 
     @Override
-    protected boolean require(int required) {
-      claimGrowth(this, required, claim);
-      return super.require(required);
+    void growing(long bytes) {
+      claim.add(bytes);
     }
 
     @Override
@@ -119,27 +136,26 @@ final class ComparedState {
 
     @Override
     void elements(Collection<?> elements, ValueCodec element) {
-      countEntries(elements.size(), elements instanceof RandomAccess ? PLACE_BYTES : ENTRY_BYTES);
+      countEntries(elements.size());
       super.elements(elements, element);
     }
 
     @Override
     void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-      countEntries(map.size(), ENTRY_BYTES);
+      countEntries(map.size());
       super.entries(map, key, value);
     }
 
     /** These are not postponed, so the copy does not share them. */
     @Override
     <T> void each(Collection<T> entries, Consumer<T> writer) {
-      bytesOfCopy += entries.size() * OBJECT_BYTES;
+      bytesOfCopy += entries.size() * (OBJECT_BYTES + bytesOfEntry(entries));
       super.each(entries, writer);
     }
 
-    private void countEntries(int entries, long bytesOfEach) {
+    private void countEntries(int entries) {
       countObject();
       claim.add(entries * PLACE_BYTES);
-      bytesOfCopy += entries * bytesOfEach;
     }
 
     private void countObject() {
@@ -158,9 +174,8 @@ final class ComparedState {
     }
 
     @Override
-    protected boolean require(int required) {
-      claimGrowth(this, required, claim);
-      return super.require(required);
+    void growing(long bytes) {
+      claim.add(bytes);
     }
 
     @Override
@@ -174,26 +189,36 @@ final class ComparedState {
     }
   }
 
-  /** Reads an outline, and puts the postponed values themselves into their collections. */
+  /** Reads an outline, and gives the postponed values to their collections, or to stand-ins. */
   private static final class Filling extends SnapshotDecoder {
     private final Map<Integer, Postponed> postponed;
+    private final Optional<StandIns> standIns;
+    private final HeapClaim claim;
 
-    Filling(Kryo kryo, Draft draft) {
+    Filling(Kryo kryo, Draft draft, Optional<StandIns> standIns, HeapClaim claim) {
       super(kryo, draft.outline());
-      postponed = draft.contents().stream()
-          .collect(Collectors.toMap(Draft.Content::position, Draft.Content::values));
+      this.postponed = draft.contentsByEnd();
+      this.standIns = standIns;
+      this.claim = claim;
     }
 
+    /** A linked list gets no stand-in, because {@link Undeclared} knows it by its class. */
     @Override
     Object container(Supplier<Object> content) {
       Object read = content.get();
-      // The size is the last byte of an empty one.
-      Optional.ofNullable(postponed.remove(position() - 1)).ifPresent(all -> all.addTo(read));
+      Postponed values = postponed.remove(position());
+      if (values == null) {
+        return read;
+      } else if (standIns.isPresent() && !(read instanceof LinkedList<?>)) {
+        return standIns.get().of(read, values);
+      }
+      claim.add(values.size() * bytesOfEntry(read));
+      values.addTo(read);
       return read;
     }
   }
 
-  /** Writes a hash for a large collection. That of a set is a sum, which needs no sorting. */
+  /** Writes a hash for a large collection. A set then needs no sorting. */
   private static final class Hashing extends Sorting {
     Hashing(Kryo kryo, HeapClaim claim) {
       super(kryo, claim);
@@ -206,17 +231,14 @@ final class ComparedState {
         return;
       }
       writeVarInt(entries.size(), true);
-      boolean ordered = !(entries instanceof Set<?>);
-      MessageDigest digest = ContentHash.newDigest();
-      BigInteger sum = BigInteger.ZERO;
+      CollectionHash hash = new CollectionHash(!(entries instanceof Set<?>));
       int start = position();
       for (T entry : entries) {
         writer.accept(entry);
-        digest.update(getBuffer(), start, position() - start);
+        hash.add(getBuffer(), start, position() - start);
         setPosition(start);
-        sum = ordered ? sum : sum.add(new BigInteger(1, digest.digest()));
       }
-      block(ordered ? digest.digest() : sum.toByteArray());
+      writeLong(hash.value());
     }
   }
 }

@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
@@ -12,8 +13,9 @@ import java.util.function.Supplier;
 /** Reads what {@link Encoder} wrote. Allocates at most a small multiple of the input's size. */
 class Decoder extends Input {
   private final Kryo kryo;
-  private final int logFormat;
-  private final Repertoire allowed;
+  /** A command among the bytes is from a log of this format. */
+  private int logFormat = Feature.HIGHEST_LEVEL;
+  private Repertoire allowed;
   private int version = 1;
   private int enumVersion = 1;
   private boolean leavesOut;
@@ -22,15 +24,30 @@ class Decoder extends Input {
   private Unknown unknown;
 
   Decoder(Kryo kryo, byte[] bytes) {
-    this(kryo, bytes, Feature.HIGHEST_LEVEL, Repertoire.FULL);
+    this(kryo, bytes, Repertoire.FULL);
   }
 
-  /** A command among the bytes is from a log of that format. */
-  Decoder(Kryo kryo, byte[] bytes, int logFormat, Repertoire allowed) {
+  Decoder(Kryo kryo, byte[] bytes, Repertoire allowed) {
     super(bytes);
     this.kryo = kryo;
-    this.logFormat = logFormat;
     this.allowed = allowed;
+  }
+
+  /** Begins again with a copy of these bytes, which must fit into the buffer. */
+  final Decoder restart(ByteBuffer bytes, int format, Repertoire repertoire) {
+    reset();
+    limit = bytes.remaining();
+    bytes.get(buffer, 0, limit);
+    logFormat = format;
+    if (allowed != repertoire) { // with G1, the store costs a fence
+      allowed = repertoire;
+    }
+    version = 1;
+    enumVersion = 1;
+    leavesOut = false;
+    hasLeftOut = false;
+    unknown = null;
+    return this;
   }
 
   /** Reads an object of a registered type. */

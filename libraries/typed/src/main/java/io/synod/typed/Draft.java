@@ -40,6 +40,13 @@ record Draft(int version, byte[] outline, List<Gap> gaps) {
     return gaps.stream().filter(Content.class::isInstance).map(Content.class::cast).toList();
   }
 
+  /** A new map by the position after each empty collection, whose last byte is its size. */
+  Map<Integer, Postponed> contentsByEnd() {
+    Map<Integer, Postponed> all = new TreeMap<>();
+    contents().forEach(content -> all.put(content.position() + 1, content.values()));
+    return all;
+  }
+
   /** Writes the bytes that a {@link SnapshotEncoder} would have written. */
   void writeTo(Types<?> types, OutputStream stream) throws IOException {
     Output out = new Output(stream, Postponed.PIECE_BYTES);

@@ -53,8 +53,10 @@ class Encoder extends Output {
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
   final Encoder restart(int active, Repertoire repertoire) {
     reset();
-    allowed = repertoire;
-    used = Repertoire.BASIC;
+    if (allowed != repertoire || used != Repertoire.BASIC) { // with G1, each store costs a fence
+      allowed = repertoire;
+      used = Repertoire.BASIC;
+    }
     expectsNull = false;
     version = 1;
     return upTo(active);
@@ -74,6 +76,19 @@ class Encoder extends Output {
     }
     return bytes;
   }
+
+  /** Final, because each write calls it. */
+  @Override
+  protected final boolean require(int required) {
+    if (capacity - position >= required) {
+      return false;
+    }
+    growing(2L * Math.max(capacity, required));
+    return super.require(required);
+  }
+
+  /** The content is about to be copied into a new buffer of about that size. */
+  void growing(long bytes) {}
 
   /** Writes an object of a registered type with its number. */
   final void object(Object value) {

@@ -3,10 +3,16 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
 
 /** The immutable elements of one collection, or the keys and values of one map in turn. */
 final class Postponed {
@@ -45,6 +51,47 @@ final class Postponed {
     return chunks.get(index / CHUNK)[index % CHUNK];
   }
 
+  /** The number of elements or entries. */
+  int size() {
+    return length / codecs.size();
+  }
+
+  /** A list or map with these values, which is quick only to iterate. */
+  Object view() {
+    return codecs.size() == 1 ? listOf(this::get) : new AbstractMap<>() {
+      @Override
+      public Set<Map.Entry<Object, Object>> entrySet() {
+        return new Entries();
+      }
+    };
+  }
+
+  private final class Entries extends AbstractSet<Map.Entry<Object, Object>> {
+    @Override
+    public Iterator<Map.Entry<Object, Object>> iterator() {
+      return listOf(i -> Map.entry(get(2 * i), get(2 * i + 1))).iterator();
+    }
+
+    @Override
+    public int size() {
+      return Postponed.this.size();
+    }
+  }
+
+  private <T> List<T> listOf(IntFunction<T> element) {
+    return new AbstractList<>() {
+      @Override
+      public T get(int index) {
+        return element.apply(index);
+      }
+
+      @Override
+      public int size() {
+        return Postponed.this.size();
+      }
+    };
+  }
+
   @SuppressWarnings("unchecked") // it is a new one of the kind that had these values
   void addTo(Object container) {
     for (int next = 0; next < length; next += codecs.size()) {
@@ -59,7 +106,7 @@ final class Postponed {
   /** Returns the number of objects that it has written. */
   int writeTo(Codec codec, int active, Output out) {
     SnapshotEncoder piece = new SnapshotEncoder(codec.forState(depth), active, allowed, where);
-    out.writeVarInt(length / codecs.size(), true);
+    out.writeVarInt(size(), true);
     for (int next = 0; next < length; ) {
       next = encode(piece, next);
       out.writeBytes(piece.getBuffer(), 0, piece.position());

@@ -125,10 +125,10 @@ final class Tables {
   /** Runs a command. Its changes reach the store only if it returns. */
   <T> T change(Access allowed, Repertoire values, Supplier<T> command) {
     used = true;
-    repertoire = values;
     if (places.isEmpty()) {
       return command.get();
     }
+    repertoire = values;
     int versionBefore = version;
     access = allowed;
     try {

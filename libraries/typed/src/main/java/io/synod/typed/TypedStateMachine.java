@@ -150,14 +150,16 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
     byte[] result = applyOrReject(context, command);
-    repertoire = Repertoire.of(context);
+    if (repertoire != Repertoire.of(context)) { // with G1, the store costs a fence
+      repertoire = Repertoire.of(context);
+    }
     return result;
   }
 
   private byte[] applyOrReject(Context context, ByteBuffer command) {
     agreement.ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
-    Object decoded = decode(bytes(command), context.logFormat());
+    Object decoded = decode(command, context.logFormat());
     if (IS_ORDINARY.get(decoded.getClass())) {
       return applyOrdinary(command(decoded), context);
     } else if (decoded instanceof Announcement announcement) {
@@ -238,7 +240,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     }
   }
 
-  private Object decode(byte[] command, int logFormat) {
+  private Object decode(ByteBuffer command, int logFormat) {
     try {
       return types.use(codec -> codec.decode(Object.class, command, now.version(), logFormat));
     } catch (IllegalArgumentException e) {

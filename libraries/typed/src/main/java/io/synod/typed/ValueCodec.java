@@ -16,9 +16,9 @@ import java.util.function.Supplier;
  * @param isComposed whether a value can consist of other values
  */
 record ValueCodec(
-    String name, BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader,
+    String name, BiConsumer<Encoder, Object> writer, Function<Decoder, ?> reader,
     Supplier<Object> empty, boolean isComposed) {
-  ValueCodec(String name, BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader,
+  ValueCodec(String name, BiConsumer<Encoder, Object> writer, Function<Decoder, ?> reader,
       Supplier<Object> empty) {
     this(name, writer, reader, empty, true);
   }
@@ -28,7 +28,7 @@ record ValueCodec(
       Class<T> type, T empty, BiConsumer<Encoder, T> writer, Function<Decoder, T> reader) {
     return new ValueCodec(type.getSimpleName(),
         (out, value) -> writer.accept(out, type.cast(value)),
-        reader::apply, empty == null ? null : () -> empty, false);
+        reader, empty == null ? null : () -> empty, false);
   }
 
   /** The same after a byte that says whether there is a value. */

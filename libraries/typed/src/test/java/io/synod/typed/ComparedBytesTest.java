@@ -100,7 +100,7 @@ class ComparedBytesTest {
       }
       replica.events().forEach(sum::update);
       sum.update(replica.logicalContent());
-      assertThat(sum.getValue()).isEqualTo(3_825_050_867L);
+      assertThat(sum.getValue()).isEqualTo(1_678_478_481L);
     }
   }
 

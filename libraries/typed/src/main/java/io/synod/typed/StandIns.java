@@ -1,0 +1,62 @@
+package io.synod.typed;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * Objects that take the places of the postponed collections when the outline of a {@link Draft} is
+ * read. If no constructor calls one of their methods, the content cannot have made a difference.
+ * They do not fit into a field that has a class, such as {@code TreeMap}. For one thread.
+ */
+final class StandIns {
+  private static final List<Class<?>> INTERFACES = List.of(Collection.class, List.class,
+      Queue.class, Deque.class, Set.class, NavigableSet.class, Map.class, NavigableMap.class);
+  private static final Set<String> FOR_ENCODERS =
+      Set.of("size", "isEmpty", "iterator", "forEach", "entrySet");
+
+  private enum Phase { CLOSED, OPEN, TOUCHED }
+
+  private Phase phase = Phase.CLOSED;
+
+  /** Has the interfaces of that empty collection or map. */
+  Object of(Object empty, Postponed content) {
+    return Proxy.newProxyInstance(StandIns.class.getClassLoader(),
+        INTERFACES.stream().filter(type -> type.isInstance(empty)).toArray(Class<?>[]::new),
+        (proxy, method, arguments) -> {
+          if (phase == Phase.OPEN && method.getName().equals("comparator")) {
+            return method.invoke(empty);
+          } else if (phase == Phase.OPEN && FOR_ENCODERS.contains(method.getName())) {
+            return invoke(method, content.view(), arguments);
+          }
+          phase = Phase.TOUCHED;
+          throw new UnsupportedOperationException();
+        });
+  }
+
+  private static Object invoke(Method method, Object target, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** From now on an encoder can go through their content, unless one has been touched. */
+  void open() {
+    phase = areTouched() ? Phase.TOUCHED : Phase.OPEN;
+  }
+
+  /** Whether one has refused a call. Code of the application may have caught the exception. */
+  boolean areTouched() {
+    return phase == Phase.TOUCHED;
+  }
+}
