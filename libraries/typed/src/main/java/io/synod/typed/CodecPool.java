@@ -1,5 +1,7 @@
 package io.synod.typed;
 
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,9 +24,38 @@ final class CodecPool {
    * they use in turn moves between the caches of their processors.
    */
   private volatile int spread = 1;
+  private final Map<Thread, Codec> reserved = new WeakHashMap<>();
+
+  private record Reserved(Thread thread, Codec codec) {}
 
   CodecPool(Supplier<Codec> factory) {
     this.factory = factory;
+  }
+
+  /**
+   * Supplies the codec that is reserved for the calling thread, which is quicker than lending one.
+   * For event loops, which are few, and for uses that do not nest. Unlike with a ThreadLocal, a
+   * thread does not keep the classes of the application alive.
+   */
+  Supplier<Codec> ofLoop() {
+    return new Supplier<>() {
+      private Reserved last;
+
+      @Override
+      public Codec get() {
+        Reserved known = last;
+        if (known == null || !known.thread().equals(Thread.currentThread())) {
+          known = reserve();
+          last = known;
+        }
+        return known.codec();
+      }
+    };
+  }
+
+  private synchronized Reserved reserve() {
+    Thread thread = Thread.currentThread();
+    return new Reserved(thread, reserved.computeIfAbsent(thread, any -> factory.get()));
   }
 
   /** Returns -1 if all places are lent. */

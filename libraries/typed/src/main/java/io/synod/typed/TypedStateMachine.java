@@ -68,6 +68,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   };
 
   private final Types<S> types;
+  private final Supplier<Codec> codecOfLoop;
   private final Layout layout;
   private final OwnRelease release;
   private final InitialState origin;
@@ -102,6 +103,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       Types<S> types, S initial, Optional<SortedBytes.Store> disk, Tables.Source entries) {
     this.disk = disk;
     this.types = types;
+    this.codecOfLoop = types.codecOfLoop();
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
     this.snapshots = new SnapshotFormat(types);
@@ -136,7 +138,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public byte[] admit(byte[] command) {
     try {
-      Object decoded = types.decode(Object.class, command, types.version());
+      Object decoded = codecOfLoop.get().decode(Object.class, command, types.version());
       if (agreement.isEmpty() && decoded instanceof Corrected<?, ?> corrected) {
         return types.encode(corrected.forEarlierRule());
       }
@@ -242,7 +244,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   private Object decode(ByteBuffer command, int logFormat) {
     try {
-      return types.use(codec -> codec.decode(Object.class, command, now.version(), logFormat));
+      return codecOfLoop.get().decode(Object.class, command, now.version(), logFormat);
     } catch (IllegalArgumentException e) {
       if (e.getCause() instanceof RefusedByApplicationException refused) {
         refusedByThisRelease(refused);
@@ -494,7 +496,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] result(Object request, Object result, Repertoire allowed) {
-    return types.use(codec -> codec.encodeResult(request, result, now.version(), allowed));
+    return codecOfLoop.get().encodeResult(request, result, now.version(), allowed);
   }
 
   private static byte[] bytes(ByteBuffer buffer) {

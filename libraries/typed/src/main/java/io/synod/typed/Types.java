@@ -238,6 +238,10 @@ public final class Types<S> {
     return codecs.use(user);
   }
 
+  Supplier<Codec> codecOfLoop() {
+    return codecs.ofLoop();
+  }
+
   /** The version of this release of the application. */
   int version() {
     return version;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.synod.api.format.Feature;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -30,6 +32,16 @@ class CodecTest {
       assertThat(catchThrowable(() -> decode(codec, cut, 2)))
           .hasMessage(catchThrowable(() -> decode(new Codec(TYPES), cut, 2)).getMessage());
     }
+  }
+
+  @Test
+  void groupsShareTheCodecOfALoopWithNoOtherThread() throws Exception {
+    Supplier<Codec> ofGroup = TYPES.codecOfLoop();
+    Codec here = ofGroup.get();
+    FutureTask<Codec> elsewhere = new FutureTask<>(ofGroup::get);
+    new Thread(elsewhere).start();
+
+    assertThat(here).isSameAs(TYPES.codecOfLoop().get()).isNotSameAs(elsewhere.get());
   }
 
   @Test
