@@ -55,7 +55,7 @@ class CanonicalEncoder extends Encoder {
     hidesOrder |= entries.size() > 1;
     writeVarInt(entries.size(), true);
     int start = position();
-    List<byte[]> each = new ArrayList<>(entries.size());
+    List<byte[]> each = new ArrayList<>();
     for (T entry : entries) {
       writer.accept(entry);
       copying(position() - start);

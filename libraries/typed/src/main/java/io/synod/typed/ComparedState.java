@@ -7,6 +7,8 @@ import io.synod.api.heap.HeapShortException;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Collection;
 import java.util.LinkedList;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -47,19 +50,32 @@ final class ComparedState {
     return new LogicalState(
         types.version() + " (typed " + (hashed ? HASHED_FORM : CanonicalEncoder.FORM) + ")",
         stream -> {
-          Encoder written = withStandIns(types, view, hashed, heap)
-              .orElseGet(() -> encode(types, view, hashed, heap, Optional.empty()));
-          stream.write(written.getBuffer(), 0, written.position());
+          if (!writes(stream, heap, claim -> withStandIns(types, view, hashed, claim))) {
+            writes(stream, heap,
+                claim -> Optional.of(encode(types, view, hashed, claim, Optional.empty())));
+          }
         });
+  }
+
+  /** Keeps the claim until the bytes are written, if the attempt has any. */
+  private static boolean writes(OutputStream stream, Supplier<HeapUse> heap,
+      Function<HeapClaim, Optional<Encoder>> attempt) throws IOException {
+    try (HeapClaim claim = new HeapClaim(heap)) {
+      Optional<Encoder> written = attempt.apply(claim);
+      if (written.isPresent()) {
+        stream.write(written.get().getBuffer(), 0, written.get().position());
+      }
+      return written.isPresent();
+    }
   }
 
   /** Empty if the records of the application need the real collections. */
   private static Optional<Encoder> withStandIns(
-      Types<?> types, View view, boolean hashed, Supplier<HeapUse> heap) {
+      Types<?> types, View view, boolean hashed, HeapClaim claim) {
     StandIns standIns = new StandIns();
     try {
-      Encoder written = encode(types, view, hashed, heap, Optional.of(standIns));
-      return standIns.areTouched() ? Optional.empty() : Optional.of(written);
+      Encoder written = encode(types, view, hashed, claim, Optional.of(standIns));
+      return standIns.areAllEncoded() ? Optional.of(written) : Optional.empty();
     } catch (HeapShortException e) {
       throw e;
     } catch (RuntimeException | AssertionError e) {
@@ -67,19 +83,17 @@ final class ComparedState {
     }
   }
 
-  private static Encoder encode(Types<?> types, View view, boolean hashed, Supplier<HeapUse> heap,
-      Optional<StandIns> standIns) {
-    try (HeapClaim claim = new HeapClaim(heap)) {
-      claim.add(view.bytesOfCopy());
-      return types.use(codec -> {
-        Kryo kryo = codec.forState();
-        Object copy = SnapshotFormat.read(new Filling(kryo, view.draft(), standIns, claim));
-        standIns.ifPresent(StandIns::open);
-        Encoder out = hashed ? new Hashing(kryo, claim) : new Sorting(kryo, claim);
-        out.object(copy);
-        return out;
-      });
-    }
+  private static Encoder encode(
+      Types<?> types, View view, boolean hashed, HeapClaim claim, Optional<StandIns> standIns) {
+    claim.add(view.bytesOfCopy());
+    return types.use(codec -> {
+      Kryo kryo = codec.forState();
+      Object copy = SnapshotFormat.read(new Filling(kryo, view.draft(), standIns, claim));
+      standIns.ifPresent(StandIns::open);
+      Encoder out = hashed ? new Hashing(kryo, claim) : new Sorting(kryo, claim);
+      out.object(copy);
+      return out;
+    });
   }
 
   private static long bytesOfEntry(Object container) {

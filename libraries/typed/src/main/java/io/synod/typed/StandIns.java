@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,16 +26,19 @@ final class StandIns {
 
   private enum Phase { CLOSED, OPEN, TOUCHED }
 
+  private final Set<Postponed> unread = new HashSet<>();
   private Phase phase = Phase.CLOSED;
 
   /** Has the interfaces of that empty collection or map. */
   Object of(Object empty, Postponed content) {
+    unread.add(content);
     return Proxy.newProxyInstance(StandIns.class.getClassLoader(),
         INTERFACES.stream().filter(type -> type.isInstance(empty)).toArray(Class<?>[]::new),
         (proxy, method, arguments) -> {
           if (phase == Phase.OPEN && method.getName().equals("comparator")) {
             return method.invoke(empty);
           } else if (phase == Phase.OPEN && FOR_ENCODERS.contains(method.getName())) {
+            unread.remove(content);
             return invoke(method, content.view(), arguments);
           }
           phase = Phase.TOUCHED;
@@ -53,6 +57,11 @@ final class StandIns {
   /** From now on an encoder can go through their content, unless one has been touched. */
   void open() {
     phase = areTouched() ? Phase.TOUCHED : Phase.OPEN;
+  }
+
+  /** False also if a constructor has dropped one, perhaps because of its class. */
+  boolean areAllEncoded() {
+    return phase == Phase.OPEN && unread.isEmpty();
   }
 
   /** Whether one has refused a call. Code of the application may have caught the exception. */

@@ -46,6 +46,12 @@ class ComparedStateTest {
     }
   }
 
+  record Choosy(Map<Integer, String> all) {
+    Choosy {
+      all = all instanceof TreeMap<?, ?> ? all : new TreeMap<>();
+    }
+  }
+
   record OfClass(TreeMap<Integer, String> all) {}
 
   private record Log(InstanceId instance, long timeMillis, int logFormat)
@@ -109,6 +115,13 @@ class ComparedStateTest {
     assertThat(hash(new Texts(all), HASHED)).isEqualTo(hash);
     assertThatThrownBy(() -> ContentHash.of(copied.content()))
         .isInstanceOf(HeapShortException.class);
+  }
+
+  @Test
+  void aConstructorThatDropsAStandInHidesNoContent() throws IOException {
+    TreeMap<Integer, String> all = filled(new TreeMap<>(), 300);
+
+    assertThat(hash(new Choosy(all), HASHED)).isEqualTo(hash(new Texts(all), HASHED));
   }
 
   @Test
