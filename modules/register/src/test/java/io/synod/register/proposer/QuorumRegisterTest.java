@@ -267,6 +267,22 @@ class QuorumRegisterTest {
   }
 
   @Test
+  void aStoreWithoutAVoteGetsALargeValueOnlyAfterItHasStoredThePhase1c() {
+    acceptors.get(N3).confirmFirstStore(false);
+    read(ballot(1, N1));
+    cut.add(N2);
+    QuorumRegister leader = registers.get(N1);
+    leader.startBallot(phase1c(ballot(1, N1), 1), false, false);
+    leader.write(InstanceId.of(1), Value.of(new byte[100_000]));
+    assertThat(run()).filteredOn(message -> message.payloadBytes() >= 100_000)
+        .as("for n1 and n2").hasSize(2);
+
+    acceptors.get(N3).confirmFirstStore(true);
+    afterTimeouts(1);
+    assertThat(writes.committed).isEqualTo(InstanceId.of(1));
+  }
+
+  @Test
   void aLargePhase1cIsRepeatedRarelyWhileAQuorumAnswers() {
     read(ballot(1, N1));
     cut.add(N3);
