@@ -38,6 +38,9 @@ class CostOfACommandTest {
   private static final int TOGETHER = 512;
   /** Afterwards the journals reuse their files; before, they also write zeros into new ones. */
   private static final int WARM_UP = 160;
+  /** Pings wake threads by time, so a slow machine would count more of them for each command. */
+  private static final Map<String, String> NO_PINGS =
+      Map.of("synod.transport.ping-interval", "120s", "synod.transport.idle-timeout", "600s");
 
   @TempDir
   private static Path directory;
@@ -55,7 +58,7 @@ class CostOfACommandTest {
       }
     });
     cluster = new LocalCluster(
-        "costs", 3, 0, directory, Map.of(), new ClusterStateMachines(), counting);
+        "costs", 3, 0, directory, NO_PINGS, new ClusterStateMachines(), counting);
     cluster.start();
     leader = cluster.node(cluster.awaitLeader());
     submit(WARM_UP, TOGETHER);
