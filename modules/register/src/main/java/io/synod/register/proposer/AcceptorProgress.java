@@ -194,6 +194,11 @@ final class AcceptorProgress {
         && !(probing && (!stored || acked.before(sent)));
   }
 
+  /** Until it votes, it counts as an acceptor that does not answer. */
+  void probe() {
+    probing = true;
+  }
+
   /** No answer came in time. Returns true if the acceptor counts as silent from now on. */
   boolean resend() {
     if (onlyPrefixIsLate) {
@@ -201,7 +206,7 @@ final class AcceptorProgress {
       sendPhase1c();
       return false;
     }
-    probing = true;
+    probe();
     if (!stored) {
       sendPhase1c();
       sent = startBallot.phase1c().windowEnd();

@@ -80,7 +80,6 @@ final class Phase2 {
   private InstanceId next;
   private long valueBytes;
   private final boolean hasReserve;
-  private final Set<NodeId> withoutVote;
   /** They would drop a large 1c, and then fetch its values. So they get it only if needed. */
   private final Set<NodeId> spared = new TreeSet<>();
   private final boolean hasAuxiliaryProcess;
@@ -148,9 +147,10 @@ final class Phase2 {
         acceptors.put(id, byIndex[i]);
       }
     }
-    withoutVote = ballotStart.withoutVote();
+    ballotStart.withoutVote().stream().filter(acceptors::containsKey)
+        .forEach(id -> acceptors.get(id).probe());
     if (ballotStart.startBallot().payloadBytes() >= LinkWatch.LARGE_BYTES) {
-      spared.addAll(withoutVote);
+      spared.addAll(ballotStart.withoutVote());
     }
     streams = acceptors.values().toArray(AcceptorProgress[]::new);
     acked = new long[byIndex.length];
@@ -387,13 +387,7 @@ final class Phase2 {
 
   private boolean sendable(AcceptorProgress stream) {
     return next.minus(stream.sent()) > 1 && stream.open(InstanceId.of(firstInstance))
-        && !spared.contains(stream.acceptor()) && !wouldDropLargeValues(stream);
-  }
-
-  /** It would then fetch them again. Small values are not worth waiting for its answer. */
-  private boolean wouldDropLargeValues(AcceptorProgress stream) {
-    return !stream.stored() && valueBytes >= LinkWatch.LARGE_BYTES
-        && withoutVote.contains(stream.acceptor());
+        && !spared.contains(stream.acceptor());
   }
 
   void onReply(NodeId from, Reply reply) {
