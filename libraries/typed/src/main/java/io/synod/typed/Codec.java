@@ -270,12 +270,10 @@ final class Codec {
 
   /** The same for a command in a log of that format. */
   <T> T decode(Class<T> family, ByteBuffer bytes, int active, int logFormat) {
-    Decoder in = bytes.remaining() <= FEW_BYTES ? ofFewBytes
-        : new Decoder(kryo, new byte[bytes.remaining()]);
-    return decode(family, active, in.restart(bytes, logFormat, Repertoire.REQUEST.in(logFormat)));
+    return decode(family, active, decoder(bytes, logFormat, Repertoire.REQUEST.in(logFormat)));
   }
 
-  /** The same for what no client has sent. */
+  /** The same for bytes that may contain the values of that repertoire. */
   <T> T decode(Class<T> family, byte[] bytes, int active, Repertoire allowed) {
     return decode(family, active, decoder(bytes, allowed));
   }
@@ -299,9 +297,16 @@ final class Codec {
     throw malformed(family, version, null);
   }
 
+  /** A large array, such as a state, is not copied. */
   private Decoder decoder(byte[] bytes, Repertoire allowed) {
     return bytes.length > FEW_BYTES ? new Decoder(kryo, bytes, allowed)
-        : ofFewBytes.restart(ByteBuffer.wrap(bytes), Feature.HIGHEST_LEVEL, allowed);
+        : decoder(ByteBuffer.wrap(bytes), Feature.HIGHEST_LEVEL, allowed);
+  }
+
+  private Decoder decoder(ByteBuffer bytes, int logFormat, Repertoire allowed) {
+    Decoder in = bytes.remaining() <= FEW_BYTES ? ofFewBytes
+        : new Decoder(kryo, new byte[bytes.remaining()]);
+    return in.restart(bytes, logFormat, allowed);
   }
 
   private static int maxDepth(Class<?> type) {

@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * Objects that take the places of the postponed collections when the outline of a {@link Draft} is
- * read. If no constructor calls one of their methods, the content cannot have made a difference.
- * They do not fit into a field that has a class, such as {@code TreeMap}. For one thread.
+ * read. They can be used if each constructor keeps them, and calls none of their methods. They do
+ * not fit into a field that has a class, such as {@code TreeMap}. For one thread.
  */
 final class StandIns {
   private static final List<Class<?>> INTERFACES = List.of(Collection.class, List.class,
