@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import io.synod.api.format.Feature;
+import io.synod.api.format.QuickHash;
 import io.synod.api.heap.HeapClaim;
 import io.synod.api.heap.HeapShortException;
 import io.synod.api.heap.HeapUse;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  */
 final class ComparedState {
   /** Above {@link CanonicalEncoder#FORM}, which earlier releases compare; rises like that. */
-  private static final int HASHED_FORM = 3;
+  private static final int HASHED_FORM = 4;
   private static final int LARGE = 64;
   /** The node of a set or map, and its place in a table that grows. */
   private static final long ENTRY_BYTES = 64;
@@ -245,14 +246,16 @@ final class ComparedState {
         return;
       }
       writeVarInt(entries.size(), true);
-      CollectionHash hash = new CollectionHash(!(entries instanceof Set<?>));
+      boolean ordered = !(entries instanceof Set<?>);
+      long hash = 0;
       int start = position();
       for (T entry : entries) {
         writer.accept(entry);
-        hash.add(getBuffer(), start, position() - start);
+        long one = QuickHash.of(getBuffer(), start, position());
+        hash = ordered ? QuickHash.append(hash, one) : hash + one;
         setPosition(start);
       }
-      writeLong(hash.value());
+      writeLong(hash);
     }
   }
 }

@@ -100,7 +100,7 @@ class ComparedBytesTest {
       }
       replica.events().forEach(sum::update);
       sum.update(replica.logicalContent());
-      assertThat(sum.getValue()).isEqualTo(1_678_478_481L);
+      assertThat(sum.getValue()).isEqualTo(2_755_645_048L);
     }
   }
 

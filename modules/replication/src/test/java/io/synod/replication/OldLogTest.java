@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.format.Formats;
+import io.synod.api.format.QuickHash;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
@@ -127,7 +128,7 @@ class OldLogTest {
   void aReplicaThatHasSkippedTheOldEntriesHasAnotherDigest() {
     LogDigests skipping = new LogDigests();
     UPGRADED.forEach(
-        value -> skipping.add(skipping.last().instance().next(), LogDigests.hash(value.bytes())));
+        value -> skipping.add(skipping.last().instance().next(), QuickHash.of(value.bytes())));
     assertThat(new Copy().deliver(UPGRADED).digests.has(skipping.last())).isFalse();
   }
 

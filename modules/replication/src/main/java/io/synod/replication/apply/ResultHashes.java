@@ -1,9 +1,9 @@
 package io.synod.replication.apply;
 
 import io.synod.api.effect.AppliedValue;
+import io.synod.api.format.QuickHash;
 import io.synod.api.message.ReplicationMessage.ResultList;
 import io.synod.api.model.InstanceId;
-import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -39,16 +39,16 @@ public final class ResultHashes {
   }
 
   void result(int index, byte[] result) {
-    add(index, LogDigests.hash(result));
+    add(index, QuickHash.of(result));
   }
 
   void rejection(int index, String reason) {
-    add(index, ~LogDigests.hash(reason.getBytes(StandardCharsets.UTF_8)));
+    add(index, ~QuickHash.of(reason.getBytes(StandardCharsets.UTF_8)));
   }
 
   void events(List<AppliedValue.Event> events) {
     for (int i = 0; i < events.size(); i++) {
-      add(events.get(i).index(), LogDigests.hash(events.get(i).bytes()));
+      add(events.get(i).index(), QuickHash.of(events.get(i).bytes()));
     }
   }
 

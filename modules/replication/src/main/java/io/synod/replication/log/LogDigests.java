@@ -1,5 +1,6 @@
 package io.synod.replication.log;
 
+import io.synod.api.format.QuickHash;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.LogPoint;
@@ -9,16 +10,12 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.SnapshotContent;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
  * Running digests of the decided log, one for each of the last instances. They depend on the log
- * alone and are part of snapshots, so all replicas have the same. They detect lost data, not forged
- * data, so a fast hash function is enough.
+ * alone and are part of snapshots, so all replicas have the same.
  *
  * <p>Snapshots of an {@link LogKind#OLD} log have no digests, so all its instances have the same
  * one. That still tells it from the log of a release that took its entries for malformed.
@@ -35,11 +32,6 @@ public final class LogDigests {
   private static final long UNKNOWN = 0x554E4B4E4F574E21L;
   private static final int FEWEST = 1 << 6;
   private static final FixedLimit KEPT = new FixedLimit(MAX, FEWEST);
-  private static final int STRIPE = 4 * Long.BYTES;
-  private static final long PRIME = 0x9E3779B185EBCA87L;
-  private static final long OTHER_PRIME = 0xC2B2AE3D27D4EB4FL;
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /** The digest after instance i is at index i modulo the length, which is a power of two. */
   private long[] digests = new long[FEWEST];
@@ -99,16 +91,16 @@ public final class LogDigests {
     if (kind != LogKind.NUMBERED) {
       kind = kind.after(value);
     }
-    add(instance, hash(value.bytes()));
+    add(instance, QuickHash.of(value.bytes()));
   }
 
-  /** Adds the next value of the log, given its {@link #hash}. */
+  /** Adds the next value of the log, given its {@link QuickHash}. */
   public void add(InstanceId instance, long hash) {
     Invariant.check(
         instance.number() == last + 1, "the digest of instance %s follows %s", instance, last);
     long before = at(last);
     append(kind == LogKind.OLD ? OF_OLD_LOG
-        : before == UNKNOWN ? UNKNOWN : mixed(before * PRIME ^ hash));
+        : before == UNKNOWN ? UNKNOWN : QuickHash.append(before, hash));
   }
 
   private void append(long digest) {
@@ -129,38 +121,6 @@ public final class LogDigests {
       more[(int) i & more.length - 1] = at(i);
     }
     digests = more;
-  }
-
-  /** The hash of one value. */
-  public static long hash(byte[] bytes) {
-    long a = PRIME;
-    long b = OTHER_PRIME;
-    long c = 0;
-    long d = -PRIME;
-    int at = 0;
-    for (; at + STRIPE <= bytes.length; at += STRIPE) {
-      a = round(a, (long) LONGS.get(bytes, at));
-      b = round(b, (long) LONGS.get(bytes, at + Long.BYTES));
-      c = round(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
-      d = round(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
-    }
-    long all = mixed(mixed(mixed(a) ^ b) ^ c) ^ d;
-    for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-      all = round(all, (long) LONGS.get(bytes, at));
-    }
-    for (; at < bytes.length; at++) {
-      all = round(all, bytes[at]);
-    }
-    return mixed(all ^ bytes.length);
-  }
-
-  private static long round(long lane, long input) {
-    return Long.rotateLeft(lane + input * OTHER_PRIME, 31) * PRIME;
-  }
-
-  private static long mixed(long value) {
-    long half = (value ^ value >>> 33) * OTHER_PRIME;
-    return half ^ half >>> 29;
   }
 
   /** A snapshot that begins with the current digests. */

@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.QuickHash;
 import io.synod.api.model.LogPoint;
 import io.synod.api.storage.SnapshotContent;
 import java.io.ByteArrayInputStream;
@@ -25,7 +26,7 @@ class LogDigestsTest {
     if (change > 0) {
       bytes[change] = 1;
     }
-    return LogDigests.hash(bytes);
+    return QuickHash.of(bytes);
   }
 
   private static LogDigests of(int instances) {
