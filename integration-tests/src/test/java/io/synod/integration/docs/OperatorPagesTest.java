@@ -173,8 +173,10 @@ class OperatorPagesTest extends PageTest {
         shell.run(kubectl(access) + " get namespace default || true").contains("Active"))) {
       shell.run("kubectl() { " + kubectl(server.access()) + " \"$@\"; }");
       shell.run("mkdir apps && cp -r " + ShellWords.root() + "/apps/packaging apps");
+      assertThat(shell.run(Section.KUBERNETES_SECRETS.commands()))
+          .contains("secret/synod-users created");
       assertThat(shell.run(Section.KUBERNETES.commands()))
-          .contains("secret/synod-users created", "statefulset.apps/synod created");
+          .contains("statefulset.apps/synod created");
     }
   }
 
