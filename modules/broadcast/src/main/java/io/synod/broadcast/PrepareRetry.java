@@ -18,7 +18,10 @@ import java.util.function.Supplier;
 final class PrepareRetry {
   private static final long PAUSE_NANOS = 2 * Durations.ROUND_TRIP;
   private static final int PROMPT_RETRIES = 2;
-  private static final int MAX_DOUBLINGS = 5;
+  /** With quick acceptors, pauses grow no further. */
+  private static final long LONG_PAUSE_NANOS = 32 * PAUSE_NANOS;
+  /** A new leader needs up to so many round trips before it has decided a command. */
+  private static final int ROUND_TRIPS = 8;
   /** A shorter leadership is part of a duel: the rival needs a longer pause to end it. */
   private static final long LASTING_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -27,6 +30,8 @@ final class PrepareRetry {
   private final Supplier<InstanceId> decided;
   private boolean elected;
   private int refusals;
+  private long boundOfPause;
+  private long begunAt;
   private long readyAt;
   private Timers.Timer pause;
 
@@ -63,12 +68,16 @@ final class PrepareRetry {
     if (!elected) {
       return;
     }
-    boolean hasLasted = wasReady && context.clock().nanos() - readyAt >= LASTING_NANOS;
+    long now = context.clock().nanos();
+    // The rival has the same acceptors, so this phase 1 shows how much time it needs.
+    long needed = ROUND_TRIPS * ((wasReady ? readyAt : now) - begunAt);
+    boolean hasLasted = wasReady && now - readyAt >= Math.max(LASTING_NANOS, needed);
     refusals = hasLasted ? 1 : refusals + 1;
     cancelPause();
-    long bound = PAUSE_NANOS << Math.min(refusals, MAX_DOUBLINGS);
+    boundOfPause = Math.min(
+        2 * (refusals == 1 ? PAUSE_NANOS : boundOfPause), Math.max(LONG_PAUSE_NANOS, needed));
     boolean atOnce = refusals == 1 && !wasReady;
-    long nanos = atOnce ? 0 : context.random().nextLong(bound / 2, bound);
+    long nanos = atOnce ? 0 : context.random().nextLong(boundOfPause / 2, boundOfPause);
     // A duel that goes on must not add to the load of a host.
     TimerKind kind = refusals <= PROMPT_RETRIES ? TimerKind.DEADLINE : TimerKind.RETRANSMISSION;
     pause = kind.after(context.timers(), nanos, this::begin);
@@ -77,6 +86,7 @@ final class PrepareRetry {
   private void begin() {
     pause = null;
     if (elected && consensus.status() == Status.IDLE) {
+      begunAt = context.clock().nanos();
       consensus.lead(decided.get().next());
     }
   }

@@ -21,6 +21,23 @@ class PrepareRetryTest {
     prepareRetry.refused(wasReady);
   }
 
+  private int millisOfPause(boolean wasReady) {
+    int attempts = consensus.led().size();
+    refuse(wasReady);
+    int millis = 0;
+    for (; consensus.led().size() == attempts && millis < 10_000; millis++) {
+      harness.advance(1);
+    }
+    return millis;
+  }
+
+  private int pauseAfter(int millisOfPhase1, int millisAsLeader) {
+    harness.advance(millisOfPhase1);
+    prepareRetry.ready();
+    harness.advance(millisAsLeader);
+    return millisOfPause(true);
+  }
+
   @Test
   void anElectedNodeLeadsFromTheFirstUndecidedInstance() {
     prepareRetry.elected(true);
@@ -71,25 +88,30 @@ class PrepareRetryTest {
   void delaysGrowUpToALimitAndAreResetByALeadershipThatLasts() {
     prepareRetry.elected(true);
     for (int i = 0; i < 10; i++) {
-      refuse(false);
-      harness.advance(320);
+      assertThat(millisOfPause(false)).isLessThanOrEqualTo(320);
     }
-    assertThat(consensus.led()).hasSize(11);
-    refuse(false);
-    harness.advance(159);
-    assertThat(consensus.led()).hasSize(11);
-    harness.advance(161);
-    prepareRetry.ready();
-    harness.advance(100);
-    refuse(true);
-    harness.advance(159);
-    assertThat(consensus.led()).as("in a duel").hasSize(12);
-    harness.advance(161);
-    prepareRetry.ready();
-    harness.advance(1_000);
-    refuse(true);
-    harness.advance(20);
-    assertThat(consensus.led()).hasSize(14);
+    assertThat(millisOfPause(false)).isBetween(160, 320);
+    assertThat(pauseAfter(0, 100)).as("in a duel").isBetween(160, 320);
+    assertThat(pauseAfter(0, 1_000)).isLessThanOrEqualTo(20);
+  }
+
+  @Test
+  void delaysGrowUntilARivalCanFinishWithSlowAcceptors() {
+    prepareRetry.elected(true);
+    for (int i = 0; i < 10; i++) {
+      pauseAfter(500, 1_000);
+    }
+    assertThat(pauseAfter(500, 1_000)).isBetween(2_000, 4_000);
+    assertThat(pauseAfter(5, 100)).as("they are quick again").isBetween(160, 320);
+  }
+
+  @Test
+  void aLongWaitForAQuorumCausesNoLongDelay() {
+    prepareRetry.elected(true);
+    for (int i = 0; i < 20; i++) {
+      millisOfPause(false);
+    }
+    assertThat(pauseAfter(60_000, 100)).isLessThanOrEqualTo(640);
   }
 
   @Test
