@@ -67,7 +67,7 @@ class SimCommandTest {
   @Test
   void safetyProgressAndCostAreReportedApart() throws IOException {
     String quiet = " --shrink-runs 0 --diagram " + directory.resolve("run.html");
-    String late = "sim --sabotage time-stands-still --seed 1" + quiet;
+    String late = "sim --sabotage time-stands-still --seeds 1-4" + quiet;
     assertThat(run(late)).isOne();
     assertThat(out.toString()).contains("this concerns cost", "--check safety,progress")
         .containsPattern("violations of safety +0").containsPattern("violations of cost +1");
