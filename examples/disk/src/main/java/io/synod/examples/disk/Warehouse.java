@@ -11,6 +11,7 @@ import io.synod.examples.disk.Inventory.Restock;
 import io.synod.examples.disk.Inventory.Stock;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
+import io.synod.typed.RequestFailedException;
 import io.synod.typed.StateClient;
 import io.synod.typed.Table;
 import io.synod.typed.rocksdb.RocksStateMachine;
@@ -23,9 +24,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
@@ -96,14 +99,30 @@ public final class Warehouse {
   private static String fill(StateClient<Inventory> shop, int megabytes) {
     Random random = new Random();
     for (int done = 0; done < megabytes; done++) {
-      CompletableFuture.allOf(Stream.generate(() -> {
+      restock(shop, Stream.generate(() -> {
         byte[] name = new byte[NAME_BYTES];
         random.nextBytes(name);
-        return shop.submitAsync(new Restock(Base64.getEncoder().encodeToString(name), 1))
-            .toCompletableFuture();
-      }).limit(AT_ONCE).toArray(CompletableFuture<?>[]::new)).join();
+        return new Restock(Base64.getEncoder().encodeToString(name), 1);
+      }).limit(AT_ONCE).toList());
     }
     return "added " + megabytes + " MB";
+  }
+
+  /** Sends all at once. A node with little free heap rejects some, which then go one by one. */
+  static void restock(StateClient<Inventory> shop, List<Restock> commands) {
+    var answers = commands.stream().map(shop::submitAsync).toList();
+    List<Restock> rejected = new ArrayList<>();
+    for (int i = 0; i < commands.size(); i++) {
+      try {
+        answers.get(i).toCompletableFuture().join();
+      } catch (CompletionException e) {
+        if (!(e.getCause() instanceof RequestFailedException failed && failed.isRetryable())) {
+          throw e;
+        }
+        rejected.add(commands.get(i));
+      }
+    }
+    rejected.forEach(shop::submit);
   }
 
   private static InputStream change(Node node, Change change) {
