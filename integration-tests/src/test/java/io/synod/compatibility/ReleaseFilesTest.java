@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +26,9 @@ class ReleaseFilesTest {
 
   @Test
   void aReleasedLevelKeepsItsFeatures() throws IOException {
-    List<String> recorded = ReleasedFeatures.recorded();
-    int level =
-        recorded.stream().mapToInt(row -> Integer.parseInt(row.split(" ")[0])).max().orElseThrow();
+    int level = ReleasedFeatures.level();
     assertThat(ReleasedFeatures.rowsUpTo(level)).as("a new feature needs level %s", level + 1)
-        .containsExactlyInAnyOrderElementsOf(recorded);
+        .containsExactlyInAnyOrderElementsOf(ReleasedFeatures.recorded());
   }
 
   @Test

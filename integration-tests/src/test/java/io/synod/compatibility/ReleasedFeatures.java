@@ -21,6 +21,12 @@ public final class ReleasedFeatures {
         .map(row -> row.level() + " " + row.place() + " " + row).toList();
   }
 
+  /** The highest level of the newest release. */
+  public static int level() throws IOException {
+    return recorded().stream().mapToInt(row -> Integer.parseInt(row.split(" ")[0])).max()
+        .orElseThrow();
+  }
+
   static List<String> recorded() throws IOException {
     return Files.readAllLines(Release.folders().resolve("features"));
   }

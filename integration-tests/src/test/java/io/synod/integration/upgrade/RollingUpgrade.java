@@ -82,11 +82,16 @@ final class RollingUpgrade implements AutoCloseable {
 
   /** Upgrades the last node, finalizes, and compares what all nodes hold with the answers. */
   void end() throws Exception {
+    int level = Math.max(level(last()), LevelSettings.AUTOMATIC_BY_DEFAULT);
     restart(last(), this::startNew);
     lead(last());
-    awaitLevel(LevelSettings.AUTOMATIC_BY_DEFAULT);
-    assertThat(ThisJvm.synod("status", "--server", cluster.admin(0)).out())
-        .contains("not final", Feature.ENFORCED_LEVEL.description());
+    awaitLevel(level);
+    String status = ThisJvm.synod("status", "--server", cluster.admin(0)).out();
+    if (level < Feature.HIGHEST_LEVEL) {
+      assertThat(status).contains("not final").contains(Feature.waitingAt(level));
+    } else {
+      assertThat(status).doesNotContain("not final");
+    }
     post(0, "/upgrade/finalize");
     awaitLevel(Feature.HIGHEST_LEVEL);
     serve();
@@ -99,8 +104,11 @@ final class RollingUpgrade implements AutoCloseable {
   }
 
   private void awaitLevel(int level) {
-    cluster.members().forEach(node -> eventually(
-        () -> assertThat(cluster.status(node).path("logFormat").asInt()).isEqualTo(level)));
+    cluster.members().forEach(node -> eventually(() -> assertThat(level(node)).isEqualTo(level)));
+  }
+
+  private int level(int node) throws IOException {
+    return cluster.status(node).path("logFormat").asInt();
   }
 
   private int last() {

@@ -73,8 +73,10 @@ abstract class ThereAndBack implements AutoCloseable {
     assertLevel(level);
     try (SteadyWrites writes = new SteadyWrites(this::write)) {
       restart(all.subList(0, 1), this::startNew, writes);
-      eventually(() -> assertThat(finalizeUpgrade().orElseThrow())
-          .contains(Cluster.id(1) + " runs an earlier release"));
+      if (level < Feature.HIGHEST_LEVEL) {
+        eventually(() -> assertThat(finalizeUpgrade().orElseThrow())
+            .contains(Cluster.id(1) + " runs an earlier release"));
+      }
       restart(all.subList(1, all.size()), this::startNew, writes);
       int saved = writes.awaitMore();
       takeSnapshotsAndBackup();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.api.format.Feature;
 import io.synod.compatibility.Release;
+import io.synod.compatibility.ReleasedFeatures;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
@@ -32,6 +33,8 @@ class UpgradeTest {
   private static final String FIRST = "a8a64b76";
   private static final String OF_LEVEL_3 = "a43e2825";
   private static final String OF_LEVEL_4 = "16f201c7";
+  private static final Map<String, String> VERTICAL_ON_DISK =
+      Map.of("synod.kv.shard-variant", "vertical-paxos", "synod.kv.state", "disk");
   private static final int CLIENTS = 4;
   private static final int LATEST = Feature.HIGHEST_LEVEL;
 
@@ -44,6 +47,7 @@ class UpgradeTest {
         .map(Release::commit).dropWhile(commit -> !commit.equals(FIRST));
   }
 
+  @Tag("releases")
   @ParameterizedTest
   @MethodSource("olderReleases")
   void multiPaxosIsUpgraded(String commit) throws Exception {
@@ -101,6 +105,20 @@ class UpgradeTest {
     }
   }
 
+  @Test
+  void typedNodesComeFromTheNewestReleaseAndGoBack() throws Exception {
+    typedNodesCanGoBackUntilTheUpgradeIsFinal(Release.newest().commit(), ReleasedFeatures.level());
+  }
+
+  @Test
+  void hostsComeFromTheNewestReleaseAndGoBack() throws IOException {
+    try (HostsUpgrade upgrade = new HostsUpgrade(
+        directory, Release.newest().commit(), ReleasedFeatures.level(), VERTICAL_ON_DISK)) {
+      upgrade.run();
+    }
+  }
+
+  @Tag("releases")
   @ParameterizedTest
   @CsvSource({OF_LEVEL_3 + ", 3", OF_LEVEL_4 + ", 4"})
   void typedNodesCanGoBackUntilTheUpgradeIsFinal(String commit, int level) throws Exception {
@@ -109,15 +127,16 @@ class UpgradeTest {
     }
   }
 
+  @Tag("releases")
   @Test
   void hostsCanGoBackUntilTheUpgradeIsFinal() throws IOException {
-    try (HostsUpgrade upgrade = new HostsUpgrade(directory, OF_LEVEL_4, 4,
-        Map.of("synod.kv.shard-variant", "vertical-paxos", "synod.kv.state", "disk"))) {
+    try (HostsUpgrade upgrade = new HostsUpgrade(directory, OF_LEVEL_4, 4, VERTICAL_ON_DISK)) {
       upgrade.run();
       upgrade.assertThatNoHostCanGoBack();
     }
   }
 
+  @Tag("releases")
   @Test
   void aHostCanGoBackToTheFirstReleaseWithHosts() throws IOException {
     try (HostsUpgrade upgrade = new HostsUpgrade(directory, OF_LEVEL_3, 3, Map.of())) {
@@ -125,6 +144,7 @@ class UpgradeTest {
     }
   }
 
+  @Tag("releases")
   @Test
   void anUpgradeToANewFormatOfTheLogLosesNoCommand() throws IOException {
     String previous = PreviousRelease.classPath();
