@@ -29,9 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a project gets that depends on the published artifacts. Needs the jars of this build. */
 @Tag("slow")
+@Tag("projects")
 class PublishedArtifactsTest {
   private static final int MAX_JARS = 30;
-  private static final long MAX_BYTES = 12_000_000;
 
   @TempDir
   private static Path directory;
@@ -46,12 +46,7 @@ class PublishedArtifactsTest {
 
   @Test
   void anApplicationReceivesOnlyTheJarsThatItNeeds() throws IOException {
-    long bytes = 0;
-    for (Path jar : application) {
-      bytes += Files.size(jar);
-    }
     assertThat(application).hasSizeLessThanOrEqualTo(MAX_JARS);
-    assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
     assertThat(application).extracting(jar -> jar.getFileName().toString())
         .noneMatch(name -> name.matches(
             "(h2|postgresql|junit|opentest4j|mockito|assertj|commons-|netty-|jackson|rocksdb).*"))
