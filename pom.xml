@@ -205,6 +205,9 @@
     <test.forks.long>1</test.forks.long>
     <!-- Most test processes run for seconds: the JVM's optimizing compiler would use more time than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.compiler>
+    <!-- Outside the quick build, modules whose tests compute for minutes take test.optimizer.long. -->
+    <test.optimizer/>
+    <test.optimizer.long/>
     <!-- Classes load sooner without verification. The profile "all" verifies them. -->
     <test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verifier>
     <!-- Whether fuzzers and random tests take all their rounds. -->
@@ -510,7 +513,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.agent} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=160m ${test.compiler} ${test.verifier} ${jvm.access}</argLine>
+          <argLine>${test.agent} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=160m ${test.compiler} ${test.optimizer} ${test.verifier} ${jvm.access}</argLine>
           <systemPropertyVariables><test.thorough>${test.thorough}</test.thorough></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.limit}</forkedProcessTimeoutInSeconds>
@@ -663,6 +666,8 @@
         <test.forks.long>2</test.forks.long>
         <test.limit>5400</test.limit>
         <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.5</test.compiler>
+        <!-- The optimizing compiler pays there, if it inlines little. -->
+        <test.optimizer.long>-XX:TieredStopAtLevel=4 -XX:CompileThresholdScaling=1 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.optimizer.long>
         <test.verifier/>
         <test.thorough>true</test.thorough>
       </properties>

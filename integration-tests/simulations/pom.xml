@@ -14,6 +14,7 @@
   <description>These only compute. As a module of their own, they run while the tests with real servers wait.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
+    <test.optimizer>${test.optimizer.long}</test.optimizer>
   </properties>
   <dependencies>
     <!-- The simulator, the runtime and all plugins. -->

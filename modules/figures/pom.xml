@@ -14,6 +14,7 @@
   <description>The algorithms of the papers as executable figures.</description>
   <properties>
     <module.name>io.synod.figures</module.name>
+    <test.optimizer>${test.optimizer.long}</test.optimizer>
   </properties>
   <dependencies>
     <!-- The main code needs only the mark of internal types. -->

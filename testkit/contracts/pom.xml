@@ -14,6 +14,7 @@
   <description>Contract tests for plugins, and the simulator.</description>
   <properties>
     <module.name>io.synod.testkit</module.name>
+    <test.optimizer>${test.optimizer.long}</test.optimizer>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

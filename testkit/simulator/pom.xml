@@ -14,6 +14,7 @@
   <description>Runs a state machine in a simulated cluster with faults, and replays each failure.</description>
   <properties>
     <module.name>io.synod.simulator</module.name>
+    <test.optimizer>${test.optimizer.long}</test.optimizer>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

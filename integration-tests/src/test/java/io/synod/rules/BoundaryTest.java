@@ -111,6 +111,7 @@ class BoundaryTest {
         .startsWith("new/pom.xml");
   }
 
+  @Tag("packages")
   @Test
   void theMainJavadocHasExactlyTheStableTypes() throws IOException {
     Path pages = SourceTree.root().resolve("libraries/synod/target/reports/apidocs");

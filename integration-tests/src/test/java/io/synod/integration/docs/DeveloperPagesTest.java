@@ -12,10 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages about programs that use the library, after {@code mvn install}. */
+@Tag("projects")
 class DeveloperPagesTest extends PageTest {
   private static final String MEMBERS = "n1@127.0.0.1:7371,n2@127.0.0.1:7372,n3@127.0.0.1:7373";
 

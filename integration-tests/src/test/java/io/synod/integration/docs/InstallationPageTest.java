@@ -15,13 +15,15 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The Debian package under systemd, and the container image. Needs root, podman, and the archive of
- * a Debian system that {@code .ci/debian-image} creates. That system also takes the place of the
+ * a Debian system that {@code .ci/containers} creates. That system also takes the place of the
  * base image, so that the test needs no registry in the internet.
  */
+@Tag("packages")
 class InstallationPageTest extends PageTest {
   private static final Path DEBIAN = Examples.root().resolve("target/debian.tar");
   private static final String MACHINE = "podman exec machine ";
@@ -29,7 +31,7 @@ class InstallationPageTest extends PageTest {
   @BeforeAll
   static void assumeContainers() {
     assumeTrue(Files.exists(DEBIAN) && "root".equals(System.getProperty("user.name")),
-        "run .ci/debian-image and this test as root");
+        "run .ci/containers and this test as root");
     RedisBenchmark.assumeInstalled("podman");
     RedisBenchmark.assumeInstalled("runc");
   }

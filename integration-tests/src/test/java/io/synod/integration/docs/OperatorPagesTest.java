@@ -10,6 +10,7 @@ import io.synod.testkit.servers.KubernetesServer;
 import io.synod.testkit.servers.PostgresServer;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages about running a cluster. */
@@ -143,6 +144,7 @@ class OperatorPagesTest extends PageTest {
     shell.run(Section.DISK_SERVER.commands("/mnt/", "", "$", " &"));
   }
 
+  @Tag("projects")
   @Test
   void theAgentOfOpenTelemetryExportsTheSpansOfCommands() {
     shell.run("mvn -q -N -f " + ShellWords.root() + " dependency:copy -Dartifact=" + AGENT
@@ -165,6 +167,7 @@ class OperatorPagesTest extends PageTest {
   }
 
   /** A real API server accepts the secrets and the manifest. It has no machines to run pods. */
+  @Tag("packages")
   @Test
   void kubernetesCreatesTheObjects() throws Exception {
     assumeTrue(KubernetesServer.installed() && EtcdServer.installed("kubectl"),

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code build-release} with real git and GnuPG. Scripts stand in for the long builds. */
 @Tag("slow")
+@Tag("packages")
 class BuildReleaseTest {
   private static final String RELEASE = "apps/packaging/build-release ";
   private static final String COMMIT = "git -c user.name=test -c user.email= commit -qam change";

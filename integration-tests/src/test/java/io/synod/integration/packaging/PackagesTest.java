@@ -21,6 +21,7 @@ import redis.clients.jedis.Jedis;
 
 /** What {@code apps/packaging/build-packages} creates. */
 @Tag("slow")
+@Tag("packages")
 class PackagesTest {
   private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * so they use the jars of the launcher, whose classes are stored.
  */
 @Tag("slow")
+@Tag("benchmarks")
 class ProcessBenchTest {
   @TempDir
   private Path directory;

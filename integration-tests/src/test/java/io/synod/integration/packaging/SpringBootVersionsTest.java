@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * select, in an application that uses Netty and commons-lang3 itself.
  */
 @Tag("slow")
+@Tag("projects")
 @ParameterizedClass
 @CsvSource({"3.5.0, netty-handler-4.1.", "4.0.0, netty-handler-4.2.7."})
 class SpringBootVersionsTest {

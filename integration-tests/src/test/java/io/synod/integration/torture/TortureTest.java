@@ -107,6 +107,7 @@ class TortureTest {
   }
 
   @Tag("slow")
+  @Tag("releases")
   @Test
   void anUpgradeFromThePreviousFormatHasNoFinding() throws Exception {
     Result result = run(ThisBuild.classPath(), "",
@@ -117,7 +118,7 @@ class TortureTest {
   }
 
   /** Its native library writes all records to the operating system, so no kill loses one. */
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void aJournalThatNeverFsyncsIsFound() throws Exception {
     assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
@@ -136,7 +137,7 @@ class TortureTest {
     assertNoFinding(torture(PATIENT + POWER_FAILURE));
   }
 
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void aServiceThatNeedsTooLongIsFound() throws Exception {
     assertFound(torture(apply("if (applying) " + REJECT + APPLY), "--recovery-timeout 1"),
@@ -144,7 +145,7 @@ class TortureTest {
   }
 
   /** The service stops taking changes, which ends the run long before its minutes are over. */
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void aLongInterruptionIsFoundAndCanBeAllowed() throws Exception {
     Result result = torture(apply("if (instance.number() > 100) " + REJECT + APPLY),
@@ -155,7 +156,7 @@ class TortureTest {
         .contains("could change nothing for", "was not healthy in time after slow-network");
   }
 
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void staleReadsAndAnOverloadWithoutRejectionsAreFound() throws Exception {
     BrokenBuild stale = new BrokenBuild(
@@ -167,7 +168,7 @@ class TortureTest {
   }
 
   /** Each mistake has a finding of its own, so one run shows all of them. */
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void eachMistakeOfAReplicaIsFound() throws Exception {
     BrokenBuild careless = apply("""

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code synod bench --peers} with the adapters of this build, as short as possible. */
 @Tag("slow")
+@Tag("benchmarks")
 class ComparisonTest {
   private static final List<String> SYSTEMS =
       List.of("aeron", "jgroups", "jgroups-1.1", "jraft", "ratis");
