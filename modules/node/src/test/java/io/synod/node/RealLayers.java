@@ -16,6 +16,7 @@ import io.synod.consensus.MultiPaxosPlugin;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.plugin.PluginHost;
 import io.synod.quorum.CheapPlugin;
+import io.synod.quorum.DisklessPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.StableRegisterPlugin;
 import io.synod.testkit.fake.LayerHarness;
@@ -36,8 +37,11 @@ public final class RealLayers {
     if (context.effects() instanceof LayerHarness harness) {
       harness.offer(new PluginHost());
     }
-    Function<Configuration, QuorumSystem> quorums = era -> era.quorum().equals(CheapPlugin.NAME)
-        ? new CheapPlugin().create(era, context.settings()) : Majorities.of(context).apply(era);
+    Function<Configuration, QuorumSystem> quorums = era -> switch (era.quorum()) {
+      case CheapPlugin.NAME -> new CheapPlugin().create(era, context.settings());
+      case DisklessPlugin.NAME -> new DisklessPlugin().create(era, context.settings());
+      default -> Majorities.of(context).apply(era);
+    };
     StableRegisterPlugin registers = new StableRegisterPlugin();
     ConfigurationSource configurations = new LogReconfigPlugin().create(context);
     LocalAcceptor acceptor = registers.acceptor(context, configurations);

@@ -90,7 +90,8 @@ public final class MasterConfigurationSource extends LogConfigurationSource {
   @Override
   public Optional<String> trouble() {
     return allowsLeading() ? master.trouble() : Optional.of("the configuration master cannot be"
-        + " used (" + NO_SERVERS + " in the file of this node, so it cannot lead)");
+        + " used (" + NO_SERVERS + " in the file of this node, so it cannot lead if the leader"
+        + " fails: add that key, and restart the node)");
   }
 
   @Override

@@ -36,6 +36,8 @@ final class ActiveQuorums {
       warning = QuorumTraits.error(rules.quorums(), active)
           .map(error -> "acknowledged commands can be lost with the " + error
               + ". " + howToGet("majority"))
+          .or(() -> rules.storageError(active).map(why -> why + ". Until then, this node does not"
+              + " get its vote back after a restart, so the cluster tolerates one failure less"))
           .or(() -> rules.judge(active, active).inherited().stream().findFirst()
               .map(why -> rules.contradictsElection(active)
                   ? why + ". Meanwhile all elect with omega" : why))

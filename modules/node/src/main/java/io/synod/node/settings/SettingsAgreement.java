@@ -28,10 +28,8 @@ import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
-import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
-import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -136,21 +134,7 @@ public final class SettingsAgreement {
    */
   public void checkStore() {
     if (own != null) {
-      requireMaster();
       stored.start(own);
-    }
-  }
-
-  /** The cluster counts on this node to lead, and a rolling restart would leave none that can. */
-  private void requireMaster() {
-    Configuration active = configurations.activeConfiguration();
-    if (own.listsMembers() && !configurations.allowsLeading()
-        && rules.node().hasMaster(active)
-        && context.settings().get(MasterSettings.SERVERS).isEmpty()
-        && (active.mayLead(context.self()) || Suspension.of(active, context.self()))) {
-      throw new StoreRefusedException(MasterSettings.SERVERS.key() + " is missing, but as far as "
-          + context.self() + " knows, its cluster uses a configuration master. It could not take"
-          + " over from a failed leader: add that key, and start it again");
     }
   }
 
@@ -173,9 +157,6 @@ public final class SettingsAgreement {
       return;
     }
     if (own.listsMembers()) { // a replica in a host has no file that could be behind
-      rules.storageError(configurations.activeConfiguration()).ifPresent(why -> {
-        throw new StoreRefusedException("the cluster has changed its quorums, and " + why);
-      });
       ignored.quorumAndMode(configurations.activeConfiguration());
       stored.decidedReconfig().ifPresent(decided ->
           ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));

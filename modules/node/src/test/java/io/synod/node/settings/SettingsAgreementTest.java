@@ -31,6 +31,7 @@ import io.synod.api.model.LogPoint;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.StoreStart;
+import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.ProtocolStack;
@@ -50,6 +51,7 @@ import io.synod.node.NodeCore;
 import io.synod.node.RealLayers;
 import io.synod.node.Surroundings;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.quorum.DisklessPlugin;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.rules.NodeTraits;
 import io.synod.testkit.fake.FakeSnapshots;
@@ -84,11 +86,12 @@ class SettingsAgreementTest {
   private LayerHarness harness;
   private Configuration file = THREE;
   private String servers = "master:1";
+  private boolean durable;
   private Plugins.Election election = new OmegaPlugin();
   private Duration lease = Duration.ofMillis(500);
   private Optional<Boolean> masterHasKey = Optional.empty();
 
-  /** The storage counts as not durable, so that the acceptor answers without asking its peers. */
+  /** Unless the storage counts as durable, the acceptor answers without asking its peers. */
   private NodeCore start() {
     harness = new LayerHarness();
     NodeContext context =
@@ -101,8 +104,9 @@ class SettingsAgreementTest {
         return values.get("synod.reconfig").equals("log");
       }
     };
-    NodeCore core = new NodeCore(new ProtocolStack(context, real.stable(), false,
-        era -> real.quorums().apply(era.quorum("majority")),
+    NodeCore core = new NodeCore(new ProtocolStack(context, real.stable(), durable,
+        era -> real.quorums().apply(
+            era.quorum().equals(DisklessPlugin.NAME) ? era : era.quorum("majority")),
         eras, real.acceptor(), real.register(), real.consensus(), real.election(),
         real.broadcast(), real.machine(), real.snapshots()), Surroundings.none().with(
             new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey,
@@ -208,11 +212,34 @@ class SettingsAgreementTest {
   }
 
   @Test
-  void aFileWithoutTheMasterThatTheClusterUsesIsRefused() {
+  void aNodeWithoutTheMasterOfItsClusterFollowsTheLeaderAndWarns() {
     journal.addAll(OLDER);
     journal.add(new Activated(new Era(1), THREE.authority(Authority.MASTER)));
     servers = "";
-    isRefused("synod.master.servers is missing");
+    assertThat(followsN2(start()).warning().orElseThrow()).contains(
+        "synod.master.servers is missing", "cannot lead if the leader fails", "add that key");
+  }
+
+  @Test
+  void aNodeWithADiskInADisklessClusterGoesOnAndWarns() {
+    journal.add(new Activated(new Era(1), THREE.quorum(DisklessPlugin.NAME)));
+    values.put("synod.register", "volatile");
+    durable = true;
+    assertThat(followsN2(start()).warning().orElseThrow()).contains(
+        "synod.quorum = diskless contradicts synod.storage", "choose memory",
+        "does not get its vote back after a restart");
+  }
+
+  /** For longer than the time between two checks of the settings. */
+  private NodeStatus followsN2(NodeCore core) {
+    for (int beat = 0; beat < 30; beat++) {
+      core.onMessage(N2, FOR_N2);
+      core.onMessage(N3, FOR_N2);
+      harness.advance(50);
+    }
+    NodeStatus status = core.report().status();
+    assertThat(status.leader()).contains(N2);
+    return status;
   }
 
   @Test
