@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,11 +10,13 @@ import java.util.stream.Stream;
 /** Finds a record that the state may hold by its declaration, but that no snapshot could. */
 final class SealedTypes {
   private final Types<?> types;
+  private final StoredArguments stored;
   private final Set<Class<?>> seen = new HashSet<>();
   private final List<String> found = new ArrayList<>();
 
   private SealedTypes(Types<?> types) {
     this.types = types;
+    this.stored = types.use(Codec::values).storedArguments();
   }
 
   /** A sentence for each. They are no error, because an application may never store them. */
@@ -26,9 +27,7 @@ final class SealedTypes {
   }
 
   private void visit(Type type, String field) {
-    if (type instanceof ParameterizedType generic) {
-      Stream.of(generic.getActualTypeArguments()).forEach(argument -> visit(argument, field));
-    }
+    stored.of(type).forEach(argument -> visit(argument, field));
     Class<?> raw = ValueCodecs.raw(type);
     if (!seen.add(raw)) {
       return;

@@ -63,12 +63,14 @@ final class ValueCodecs {
   private final Class<?> state;
   private final List<Types.Block> blocks;
   private final Map<Class<?>, OwnValue<?>> own;
+  private final StoredArguments storedArguments;
 
   ValueCodecs(Types<?> types) {
     this.blocks = types.blocks();
     this.state = types.state();
     this.numbered = types.numbers();
     this.own = types.ownValues();
+    this.storedArguments = new StoredArguments(numbered.values(), own.keySet());
     scalar(Integer.class, 0, (out, v) -> out.writeVarInt(v, false), in -> in.readVarInt(false));
     scalar(Long.class, 0L, (out, v) -> out.writeVarLong(v, false), in -> in.readVarLong(false));
     scalar(String.class, "", Encoder::text, Decoder::text);
@@ -93,6 +95,10 @@ final class ValueCodecs {
   /** The types whose values have a codec of their own, always in the same order. */
   Map<Class<?>, ValueCodec> scalars() {
     return scalars;
+  }
+
+  StoredArguments storedArguments() {
+    return storedArguments;
   }
 
   /** The version that added a type with a number. */
@@ -156,9 +162,9 @@ final class ValueCodecs {
     } else if (raw.isAnnotationPresent(Extension.class)) {
       return numbered(raw.getSimpleName(), raw);
     }
-    if (raw.isRecord() && type instanceof ParameterizedType generic) {
+    if (raw.isRecord()) {
       // A generic field must not come back as another class than its argument names.
-      Stream.of(generic.getActualTypeArguments()).map(ValueCodecs::raw)
+      storedArguments.of(type).map(ValueCodecs::raw)
           .filter(ValueCodecs::isContainer).forEach(this::of);
     }
     boolean open = raw.isInterface() || raw == Object.class;
@@ -179,7 +185,7 @@ final class ValueCodecs {
         + "{" + String.join(",", numbers) + "}", raw);
   }
 
-  private static boolean isContainer(Class<?> type) {
+  static boolean isContainer(Class<?> type) {
     return Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
   }
 
