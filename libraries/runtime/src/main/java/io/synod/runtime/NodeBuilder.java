@@ -272,11 +272,13 @@ public final class NodeBuilder {
 
   /**
    * Reads the whole store of this node, which must not run, to recover from the loss of a majority.
-   * Blocks. Uses up the state machine, which must be of the kind that has written the store.
+   * Blocks. Uses up the state machine, which must be of the kind that has written the store. A
+   * superclass or subclass of the writer, or another subclass of its base, logs a warning.
    *
    * @throws StorageException if the store is missing, in use or damaged, or is an auxiliary's;
-   *     if another class has written it, unless {@code synod.recover.written-by} names that; or if
-   *     its state differed from that of a majority, unless {@code synod.recover.outvoted} is true
+   *     if an unrelated class has written it, unless {@code synod.recover.written-by} names that;
+   *     or if its state differed from that of a majority, unless {@code synod.recover.outvoted} is
+   *     true
    */
   public StoppedNode readStopped() throws InvalidConfigurationException, StorageException {
     Objects.requireNonNull(machine, "call stateMachine(…) before readStopped()");

@@ -11,10 +11,12 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.StoppedNode;
 import io.synod.runtime.node.backup.NewClusterFounder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,8 +94,8 @@ class RestoreTest {
   }
 
   @Test
-  void onlyTheClassOfTheLastStartReadsAStoreUnlessItWasRenamed() throws Exception {
-    node("old").stateMachine(new CountingMachine()).start().close();
+  void aClassUnrelatedToThatOfTheLastStartReadsAStoreOnlyIfItWasRenamed() throws Exception {
+    node("old").stateMachine(unrelated()).start().close();
     UnaryOperator<StateMachine> decorated = inner -> new ForwardingStateMachine() {
       @Override
       protected StateMachine inner() {
@@ -106,11 +108,32 @@ class RestoreTest {
     }
 
     node("old").readStopped().close();
-    assertThatThrownBy(
-        node("old").stateMachine(decorated.apply(new CountingMachine()))::readStopped)
+    assertThatThrownBy(node("old").stateMachine(decorated.apply(unrelated()))::readStopped)
         .hasMessageContaining("synod.recover.written-by=" + Tokens.class.getName());
     node("old").set("synod.recover.written-by", Tokens.class.getName())
-        .stateMachine(new CountingMachine()).readStopped().close();
+        .stateMachine(unrelated()).readStopped().close();
+  }
+
+  /** A counter of another class. */
+  private static StateMachine unrelated() {
+    CountingMachine counter = new CountingMachine();
+    return (StateMachine) Proxy.newProxyInstance(RestoreTest.class.getClassLoader(),
+        new Class<?>[] {StateMachine.class}, (self, call, values) -> call.invoke(counter, values));
+  }
+
+  @Test
+  void aSuperclassRescuesWhatItsSubclassWrote() throws Exception {
+    try (Node node = node("old").start()) {
+      commandToken(node);
+    }
+
+    try (StoppedNode stopped = node("old").stateMachine(new CountingMachine()).readStopped()) {
+      stopped.forceNewCluster("forced", directory.resolve("forced"));
+    }
+
+    try (Node node = node("forced").stateMachine(new CountingMachine()).start()) {
+      assertThat(commandToken(node)).as("the count").isEqualTo(2);
+    }
   }
 
   @Test

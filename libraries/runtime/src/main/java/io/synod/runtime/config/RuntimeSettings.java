@@ -87,7 +87,7 @@ public final class RuntimeSettings {
   public static final Setting<String> RECOVER_WRITTEN_BY = Setting.text(
       "synod.recover.written-by", "",
       "for the recovery from a lost quorum: former classes of the state machine, with commas"
-          + " between them; a store that any other class has written is refused");
+          + " between them; a store that an unrelated class has written is refused");
 
   /** The way out if no better store is left. */
   public static final Setting<Boolean> RECOVER_OUTVOTED = Setting.flag(

@@ -10,14 +10,14 @@ import io.synod.node.SurvivorState;
 import io.synod.node.settings.NodeSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
-import io.synod.runtime.node.io.HiddenMethods;
+import io.synod.security.SafeLog;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Replays the journal of a stopped store, and refuses a state machine that did not write it. */
+/** Replays the journal of a stopped store, and refuses a state machine unrelated to its writer. */
 final class SurvivorReplay {
+  private static final SafeLog LOG = SafeLog.of(SurvivorReplay.class);
+
   private final SurvivorState state;
   /** Empty if only earlier releases have used the store. */
   private Optional<String> writer = Optional.empty();
@@ -30,7 +30,8 @@ final class SurvivorReplay {
   /** Gives the state all records of the store, which operators know as {@code directory}. */
   static void run(SurvivorState state, NodeConfig config, StateMachine machine, Storage storage,
       Path directory) throws StorageException {
-    String reader = new HiddenMethods(machine).innermost();
+    MachineComparison reader =
+        new MachineComparison(machine, config.get(RuntimeSettings.RECOVER_WRITTEN_BY));
     SurvivorReplay replay = new SurvivorReplay(state);
     MessageCodec codec = new KryoCodec();
     storage.journal().replay((position, bytes) -> {
@@ -41,20 +42,13 @@ final class SurvivorReplay {
             + directory + " has invalid content: " + e.getMessage(), e);
       }
     });
-    String former = config.get(RuntimeSettings.RECOVER_WRITTEN_BY);
-    String written = replay.writer.orElse(reader);
-    if (!names(reader + "," + former).containsAll(names(written))) {
-      throw new StorageException("nothing was written, because the store in " + directory
-          + " belongs to the state machine " + written + ", not to " + reader + ": use that class"
-          + " (on the command line with --machine); if it was only renamed, set "
-          + RuntimeSettings.RECOVER_WRITTEN_BY.key() + "=" + written);
-    } else if (replay.failure.isPresent()) {
+    if (replay.writer.isPresent()) {
+      reader.check(replay.writer.get(), directory)
+          .ifPresent(warning -> LOG.warn("[{}] {}", config.node(), warning));
+    }
+    if (replay.failure.isPresent()) {
       throw replay.failure.get();
     }
-  }
-
-  private static List<String> names(String list) {
-    return Stream.of(list.split(",", -1)).map(String::strip).toList();
   }
 
   /** Reads on after a failure, because the last name counts, and may explain it. */

@@ -17,7 +17,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,7 +35,7 @@ public final class HiddenMethods {
 
   private final Set<StateMachine> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Hiding> found = new ArrayList<>();
-  private final Set<String> innermost = new TreeSet<>();
+  private final List<Class<?>> innermost = new ArrayList<>();
 
   private record Hiding(StateMachine outer, StateMachine inner, List<String> methods) {
     boolean hidesDisk() {
@@ -77,7 +76,7 @@ public final class HiddenMethods {
       }
     }
     if (seen.size() == known) {
-      innermost.add(nameOf(machine.getClass()));
+      innermost.add(machine.getClass());
     }
     return OPTIONAL.stream().filter(method -> ownerOf(method, machine)
         .filter(owner -> owner == ForwardingStateMachine.class ? inside.contains(method)
@@ -142,7 +141,13 @@ public final class HiddenMethods {
 
   /** The classes inside all decorators, with commas between them. */
   public String innermost() {
-    return String.join(",", innermost);
+    return innermost.stream().map(HiddenMethods::nameOf).distinct().sorted()
+        .collect(Collectors.joining(","));
+  }
+
+  /** The classes that {@link #innermost} names. */
+  public List<Class<?>> innermostClasses() {
+    return List.copyOf(innermost);
   }
 
   /** Says which class hides what, and what to do. */
