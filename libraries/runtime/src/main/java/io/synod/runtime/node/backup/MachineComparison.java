@@ -56,7 +56,20 @@ final class MachineComparison {
   }
 
   private static boolean areRelated(Class<?> reading, Class<?> writer) {
-    return !Collections.disjoint(lineage(reading), lineage(writer));
+    return !Collections.disjoint(lineage(reading), lineage(writer)) && !renames(reading, writer);
+  }
+
+  /**
+   * A subclass that adds nothing but a name counts as a renamed class, which needs the key. This
+   * protects no data: the compatibility kit of release 8ba12e97 requires that refusal.
+   */
+  private static boolean renames(Class<?> reading, Class<?> writer) {
+    try {
+      return reading.getSuperclass() == writer && !reading.isAnonymousClass()
+          && reading.getDeclaredMethods().length + reading.getDeclaredFields().length == 0;
+    } catch (LinkageError e) {
+      return false; // it has a member, whose type is of a library that is not installed
+    }
   }
 
   /** That class and its superclasses. The base of all decorators says nothing about the data. */

@@ -32,6 +32,8 @@ class MachineComparisonTest {
     }
   }
 
+  private static final class Renamed extends CountingMachine {}
+
   private static StateMachine decorated(StateMachine machine) {
     return new ForwardingStateMachine() {
       @Override
@@ -72,6 +74,13 @@ class MachineComparisonTest {
     assertThat(check(new Logged(), decorated(new Logged()))).isEmpty();
     assertThat(new MachineComparison(new Audited(), "com.example.Gone, " + Logged.class.getName())
         .check(Logged.class.getName(), STORE)).isEmpty();
+  }
+
+  @Test
+  void aSubclassThatAddsOnlyANameNeedsTheKeyLikeAnyRenamedClass() throws StorageException {
+    assertThatThrownBy(() -> check(new Renamed(), new CountingMachine()))
+        .hasMessageContaining("if it was only renamed");
+    assertThat(check(new CountingMachine(), new Renamed())).isPresent();
   }
 
   @Test
