@@ -290,9 +290,12 @@ public final class HostCore {
     return administration;
   }
 
-  /** Gives these bytes to the environment of another host, if its release can take them. */
+  /**
+   * Gives these bytes to the environment of another host, if its release can take them. A host that
+   * this copy of the directory lacks can: it is known only because it has relayed a call to here.
+   */
   public void relay(NodeId host, byte[] call, Consumer<HostMessage.Answer> then) {
-    if (records.entries().host(host).filter(known -> known.profile().relays()).isPresent()) {
+    if (records.entries().host(host).map(known -> known.profile().relays()).orElse(true)) {
       calls.host(host, HostMessage.Call.Kind.RELAY, call, then);
     } else {
       then.accept(Calls.answer(0, HostMessage.Answer.Status.REFUSED, "that host has not started"
