@@ -14,6 +14,7 @@ final class Facts {
   private static final String RANGE = "range ";
   private static final String ORDER = "order ";
   private static final String JSON = "json ";
+  private static final String TAG = "tag ";
 
   private Facts() {}
 
@@ -34,6 +35,16 @@ final class Facts {
   /** The type of a JSON value. A field that was null in this run has none, and keeps any. */
   static String json(String type) {
     return JSON + type;
+  }
+
+  /** A tag of a metric with a value that the code fixes. */
+  static String tag(String name, String value) {
+    return openTag(name) + "=" + value;
+  }
+
+  /** A tag whose value differs from run to run. It keeps any value that a release has listed. */
+  static String openTag(String name) {
+    return TAG + name;
   }
 
   static List<String> breaks(Set<String> before, Set<String> now) {
@@ -60,6 +71,7 @@ final class Facts {
       case ORDER -> ofKind.stream()
           .anyMatch(names -> names.stream().filter(old::contains).toList().equals(old));
       case JSON -> ofKind.isEmpty();
+      case TAG -> now.contains(promise.replaceFirst("=.*", ""));
       default -> false;
     };
   }

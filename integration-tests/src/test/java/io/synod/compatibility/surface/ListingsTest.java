@@ -86,6 +86,15 @@ class ListingsTest {
   }
 
   @Test
+  void theValueOfAnOpenTagIsNoPromise() {
+    Listing before = Listing.parse("synod_a | needs tag cluster_id | tag cluster_id=1f");
+
+    assertThat(Metrics.of("synod_a{cluster_id=\"2e\"} 1.0").breaks(before)).isEmpty();
+    assertThat(Metrics.of("synod_a 1.0").breaks(before))
+        .containsExactly("synod_a: no longer holds: tag cluster_id=1f");
+  }
+
+  @Test
   void theCodeShowsAlsoFieldsThatARunMayNotWrite() throws IOException {
     ByteCode code = new ByteCode(List.of(Report.class.getName()));
     List<ByteCode.Body> start =

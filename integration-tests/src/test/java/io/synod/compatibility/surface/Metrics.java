@@ -13,7 +13,7 @@ final class Metrics {
   private static final Pattern PROMISED =
       Pattern.compile("synod_.*|jvm_memory_(used|max)_bytes|jvm_gc_(live|max)_data_size_bytes");
   /** Tags whose values come from the cluster, the JVM or Micrometer. */
-  private static final Set<String> OPEN = Set.of("peer", "acceptor", "id", "le");
+  private static final Set<String> OPEN = Set.of("peer", "acceptor", "id", "cluster_id", "le");
 
   private Metrics() {}
 
@@ -28,8 +28,9 @@ final class Metrics {
         listing.add(sample.group(1));
         TAG.matcher(String.valueOf(sample.group(2))).results().forEach(tag ->
             // A new tag splits the series, and queries that join two metrics no longer match.
-            listing.add(sample.group(1), Facts.needs("tag " + tag.group(1)),
-                "tag " + tag.group(1) + (OPEN.contains(tag.group(1)) ? "" : "=" + tag.group(2))));
+            listing.add(sample.group(1), Facts.needs(Facts.openTag(tag.group(1))),
+                OPEN.contains(tag.group(1)) ? Facts.openTag(tag.group(1))
+                    : Facts.tag(tag.group(1), tag.group(2))));
       }
     }
     return listing;
