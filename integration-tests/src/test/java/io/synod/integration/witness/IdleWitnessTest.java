@@ -63,6 +63,8 @@ class IdleWitnessTest {
       submit(cluster.node(1));
       awaitIdle(bucket); // after its start, each node reads and writes its mark
       cluster.stop(1);
+      submit(first);
+      awaitIdle(bucket); // a node that takes over the leadership reads
       bucket.delay(SLOW_MILLIS);
       submit(first);
       long decided = decided(first);
