@@ -8,13 +8,15 @@ import io.synod.codec.KryoCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PolledEventLoopTest {
   /** Another socket may get the descriptor of a closed one, and would get its frames. */
   @Test
   void directWritesEndBeforeTheFirstChannelIsClosed() {
-    assumeTrue(Sockets.waitsPrecisely(), "does not apply: only epoll is polled");
+    assumeTrue(Sockets.waitsPrecisely(), "epoll is not available");
     List<Boolean> whileClosing = new ArrayList<>();
     try (EventLoops loops = new EventLoops("test", 1, KryoCodec::new)) {
       PolledEventLoop loop = loops.addPolled();

@@ -26,10 +26,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The same properties with the default of one thread, where the loop serves the peers. */
+@Tag("slow")
 class PolledNettyTransportTest extends NettyTransportTest {
   private static final NodeId SELF = NodeId.of("n3");
 
@@ -41,7 +43,7 @@ class PolledNettyTransportTest extends NettyTransportTest {
   }
 
   private Transport transport(Settings settings) {
-    assumeTrue(Sockets.waitsPrecisely(), "does not apply: only epoll is polled");
+    assumeTrue(Sockets.waitsPrecisely(), "epoll is not available");
     return plugin().node(new Plugins.LocalEndpoint("c", SELF, new Incarnation(3), ANYWHERE),
         KryoCodec::new, settings, line -> { });
   }
