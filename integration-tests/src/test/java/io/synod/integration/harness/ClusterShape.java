@@ -43,6 +43,12 @@ public record ClusterShape(
     return all;
   }
 
+  /** One node of the default variant. */
+  public static ClusterShape single() {
+    return new ClusterShape(
+        "single", Map.of(), acceptors(1), below -> List.of(), ids -> "majority");
+  }
+
   public static ClusterShape named(String name) {
     return all().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }

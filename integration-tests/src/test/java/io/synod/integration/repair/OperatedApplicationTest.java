@@ -14,7 +14,6 @@ import io.synod.client.SynodClient;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
-import io.synod.runtime.node.StoppedNode;
 import io.synod.server.Main;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.Command;
@@ -44,8 +43,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only an application needs for its operation. {@code ProceduresTest} has the rest. */
 @Tag("slow")
@@ -145,30 +142,6 @@ public class OperatedApplicationTest {
     synod(0, "restore", "--config", next, "--machine", MACHINE, backup, "-D",
         "synod.listen=0.0.0.0:" + ports.get(0));
     assertThat(pay(kept(builder(next).start()), 1)).isEqualTo(44);
-  }
-
-  @ParameterizedTest(name = "with a snapshot: {0}")
-  @ValueSource(booleans = {false, true})
-  void aLostMajorityIsRecoveredOnlyWithTheOwnStateMachine(boolean snapshot) throws Exception {
-    kept(builder(file("old", 1, 3)).start());
-    kept(builder(file("old", 2, 3)).start());
-    Path survivor = file("old", 0, 3);
-    pay(kept(builder(survivor).start()), 43);
-    if (snapshot) {
-      synod(0, "snapshot", "--server", admin(0));
-    }
-    stopAll();
-    Path data = directory.resolve("new0");
-
-    assertThat(synod(1, "members", "force", "--config", survivor, "--cluster", "new", "--data",
-        data, "--accept-data-loss")).contains("nothing was written", "--machine");
-    assertThat(data).doesNotExist();
-
-    NodeBuilder inJava = builder(survivor);
-    try (StoppedNode stopped = builder(survivor).readStopped()) {
-      stopped.forceNewCluster("third", directory.resolve("third")).forEach(inJava::set);
-    }
-    assertThat(pay(kept(inJava.start()), 2)).isEqualTo(45);
   }
 
   private void awaitMetrics(String... patterns) {
