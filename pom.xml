@@ -783,7 +783,7 @@
       </properties>
     </profile>
 
-    <!-- A long campaign of faults in real server processes: mvn verify -Pfaults. -->
+    <!-- Campaigns of faults in real server processes: mvn verify -Pfaults. -->
     <profile>
       <id>faults</id>
       <properties>

@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -11,7 +14,7 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-latest
-    timeout-minutes: 95
+    timeout-minutes: 250 # .ci/run has limits of its own
     # The checks need root on Debian: they create network namespaces, mount file systems and start containers.
     container:
       image: buildpack-deps:bookworm
@@ -54,6 +57,9 @@ jobs:
           key: libraries-${{ hashFiles('**/pom.xml', 'integration-tests/src/test/releases/order') }}
           restore-keys: libraries-
       - run: .ci/run
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
+      - run: .ci/run release
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v4
         if: always()
         with:

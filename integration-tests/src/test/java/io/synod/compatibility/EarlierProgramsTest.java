@@ -26,6 +26,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Applications and plugins that were written for release a82f4a2, with their own tests. */
 @Tag("slow")
+@Tag("releases")
 class EarlierProgramsTest {
   static final Path PROGRAMS = Path.of("src/test/programs/a82f4a2").toAbsolutePath();
   private static final String CLASS_PATH = System.getProperty("java.class.path");

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The next release can be added: this code writes every data set, and reads it again. */
 @Tag("slow")
+@Tag("releases")
 class WriteDataTest {
   @ParameterizedTest
   @MethodSource("io.synod.compatibility.Fixture#all")

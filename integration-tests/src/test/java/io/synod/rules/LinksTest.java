@@ -41,6 +41,7 @@ class LinksTest {
     assertThat(broken(SourceTree.root())).isEmpty();
   }
 
+  @Tag("packages")
   @Test
   void allLinksResolveInTheArchive() throws Exception {
     assertThat(new ProcessBuilder("sh", "-c", "tar -xzf \"$0\"/synod-*.tar.gz --strip-components=1",

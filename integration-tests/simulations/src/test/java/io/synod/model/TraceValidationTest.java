@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The code does what the model says, and the model notices when it does not. */
 @Tag("simulation")
+@Tag("exhaustive")
 class TraceValidationTest {
   private static final int STEPS = 1000;
   private static final int SEEDS = 2000;

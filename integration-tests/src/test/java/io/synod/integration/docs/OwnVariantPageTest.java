@@ -3,6 +3,7 @@ package io.synod.integration.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.integration.harness.ShellWords;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page that leads from a variant file to a cluster with a module of the reader. */
@@ -19,6 +20,7 @@ class OwnVariantPageTest extends PageTest {
   }
 
   /** The jar comes first, so that no node needs a restart. */
+  @Tag("projects")
   @Test
   void theClusterPrefersItsFirstSiteAndMovesToTheModule() {
     shell.write("TwoSites.java", Section.OWN_MODULE.code("java"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages about the demo and simulations. Long runs are made shorter. */
@@ -44,6 +45,7 @@ class ToolPagesTest extends PageTest {
     shell.run(Section.SIMULATE_HOSTS.commands("1-1000", "1-1", "\\n.* --(growth|log)$", ""));
   }
 
+  @Tag("projects")
   @Test
   void aQuorumSystemInAJarIsSimulated() {
     shell.write("Half.java", Section.SIMULATE_OWN.code("java"));

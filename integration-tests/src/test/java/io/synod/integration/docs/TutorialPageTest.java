@@ -6,9 +6,11 @@ import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader takes all files and commands from the tutorial, and sees the output that it shows. */
+@Tag("projects")
 class TutorialPageTest extends PageTest {
   /** The shell can give a free port only for a number that is written out. */
   private static final String[] FREE_HTTP_PORTS = {"837\\$\\{1#n}",

@@ -95,7 +95,7 @@ class TortureTest {
     assertThat(result.err()).containsPattern("500 kB was written in [0-9]{4,} ms");
   }
 
-  @Tag("slow")
+  @Tag("faults")
   @Test
   void aUsersStateMachineWithoutDisksHasNoFinding() throws Exception {
     Result result = torture(PATIENT + "--variant diskless --faults kill,partition --machine",

@@ -57,6 +57,7 @@ class UpgradeTest {
     }
   }
 
+  @Tag("releases")
   @Test
   void cheapPaxosAndItsWitnessAreUpgraded() throws Exception {
     String commit = Release.newest().commit();
@@ -78,6 +79,7 @@ class UpgradeTest {
     }
   }
 
+  @Tag("releases")
   @Test
   void verticalPaxosAndItsMasterAreUpgraded() throws Exception {
     String commit = Release.newest().commit();
@@ -95,6 +97,7 @@ class UpgradeTest {
     }
   }
 
+  @Tag("releases")
   @Test
   void aStateOnDiskIsUpgraded() throws Exception {
     try (RollingUpgrade upgrade = new RollingUpgrade(directory, Release.newest().commit(), 3, "",

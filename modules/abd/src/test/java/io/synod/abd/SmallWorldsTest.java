@@ -153,7 +153,7 @@ class SmallWorldsTest {
     }
   }
 
-  @org.junit.jupiter.api.Tag("slow")
+  @org.junit.jupiter.api.Tag("exhaustive")
   @ParameterizedTest
   @ValueSource(strings = {"announced", "agreed", "off"})
   void noReadIsOlderThanAnEarlierOne(String completion) {

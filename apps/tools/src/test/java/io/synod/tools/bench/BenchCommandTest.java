@@ -23,6 +23,7 @@ import picocli.CommandLine;
  * ComparisonTest the other systems.
  */
 @Tag("slow")
+@Tag("benchmarks")
 class BenchCommandTest {
   @TempDir
   private Path directory;

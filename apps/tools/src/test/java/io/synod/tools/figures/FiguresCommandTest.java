@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("slow")
+@Tag("benchmarks")
 class FiguresCommandTest {
   @TempDir
   private Path directory;
