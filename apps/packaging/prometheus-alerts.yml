@@ -32,6 +32,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+      # The survivors report it, because a pod without an address is no target. Only a leader hears all members.
+      - alert: SynodMemberMissing
+        expr: max by (job, cluster, namespace, cluster_id) (((synod_members_silent and synod_leading == 1) or synod_hosts{state="down"})
+          * ignoring (cluster_id, state) group_right () synod:member) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} members or hosts do not answer the others: see 'synod status'"
       - alert: SynodNoLeader
         expr: max by (job, cluster, namespace, cluster_id) (synod_leader_known
           * ignoring (cluster_id) group_right () synod:member) == 0
@@ -91,9 +99,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the disk of {{ $labels.instance }} needs {{ $value | humanizeDuration }} for an fsync"
-      # Writes are rejected at the reserve. The second part is for servers that do not report one.
+      # Writes are rejected at the reserve, and the margin above it grows with the data.
+      # The second part is for servers that report no reserve.
       - alert: SynodDiskSpace
-        expr: synod_disk_free_bytes < synod_disk_reserve_bytes + 2e9 or synod_disk_free_bytes < 2e9
+        expr: synod_disk_free_bytes < synod_disk_reserve_bytes + clamp(synod_disk_reserve_bytes + synod_data_bytes / 4, 250e6, 2e9)
+          or (synod_disk_free_bytes < 2e9 unless synod_disk_reserve_bytes)
         for: 1m
         labels: {severity: critical}
         annotations:

@@ -14,6 +14,7 @@
   <description>Runs a state machine in a simulated cluster with faults, and replays each failure.</description>
   <properties>
     <module.name>io.synod.simulator</module.name>
+    <test.forks>${test.forks.long}</test.forks>
     <test.optimizer>${test.optimizer.long}</test.optimizer>
   </properties>
   <dependencies>

@@ -6,7 +6,7 @@ metadata:
   labels: {app: synod}
 data:
   synod.properties: |
-    synod.node = ${env:HOSTNAME}
+    synod.node = ${HOSTNAME}
     synod.cluster = main
     # The first members. Add later ones with 'synod members add'. Hosts join by themselves.
     synod.members = synod-0@synod-0.synod-nodes:7371,synod-1@synod-1.synod-nodes:7371,synod-2@synod-2.synod-nodes:7371
@@ -17,10 +17,10 @@ data:
     synod.resp.listen = 0.0.0.0:6371
     synod.admin.listen = 0.0.0.0:8371
     synod.data = /var/lib/synod/data
-    synod.keys = /etc/synod/keys/${env:HOSTNAME}
+    synod.keys = /etc/synod/keys/${HOSTNAME}
     synod.users = /etc/synod/keys/users
     # With shards, other hosts and redirected clients use this name. The certificate of the pod must have it.
-    synod.host.address = ${env:HOSTNAME}.synod-nodes:7371
+    synod.host.address = ${HOSTNAME}.synod-nodes:7371
     # Choose the number of shards before the first start.
     #synod.kv.shards = 16
     #synod.kv.state = disk
@@ -72,6 +72,8 @@ spec:
   replicas: 3
   # All members must run before one of them is ready.
   podManagementPolicy: Parallel
+  # A rolling update ignores the disruption budget, and stops a second pod while one is down. The script 'update' does not.
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: synod}
   template:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.effect.AppliedValue;
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.replication.DiskStateMachine;
@@ -60,7 +61,7 @@ class ForcedStateTest {
     pool.create();
     WorkingDirectory work = new WorkingDirectory(new Dumping(), pool);
     work.open(Manifest.NONE);
-    WorkingDirectory.Staged staged = work.stage().finish();
+    WorkingDirectory.Staged staged = work.stage(Feature.HIGHEST_LEVEL).finish();
     pool.add(staged.manifest(), file -> staged.directory().resolve(file.name()));
     disk.loseAllUnforced();
 

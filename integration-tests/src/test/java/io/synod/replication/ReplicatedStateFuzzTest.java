@@ -64,7 +64,7 @@ class ReplicatedStateFuzzTest {
 
       @Override
       public void expired(long session) {}
-    }, 300_000);
+    }, 300_000, () -> false);
   }
 
   private static List<byte[]> batches() {

@@ -24,7 +24,7 @@ class TimerRulesTest {
     assertThat(filesWith("TimerKind\\.PERIODIC")).containsOnly("Schedule.java");
   }
 
-  private static List<String> filesWith(String regex) throws IOException {
+  static List<String> filesWith(String regex) throws IOException {
     Pattern pattern = Pattern.compile(regex);
     return SourceTree.read(SourceTree.root()).stream()
         .filter(file -> file.isMainJava() && file.path().matches(ALGORITHMS))

@@ -1,6 +1,8 @@
 package io.synod.api.broadcast;
 
 import io.synod.api.model.Value;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -12,6 +14,11 @@ import java.util.List;
 public final class Batch {
   /** The size of a batch without messages. */
   public static final int HEADER = 1 + Long.BYTES + Integer.BYTES;
+
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private Batch() {}
 
@@ -48,30 +55,30 @@ public final class Batch {
    * The log time at which the leader made the batch; 0 if the value is too short to contain one.
    */
   public static long timeMillis(Value batch) {
-    return batch.size() < HEADER ? 0 : ByteBuffer.wrap(batch.bytes()).getLong(1);
+    return batch.size() < HEADER ? 0 : (long) LONGS.get(batch.bytes(), 1);
   }
 
   /** Whether the bytes are a valid batch; an invalid one delivers nothing. */
   public static boolean isWellFormed(Value value) {
-    ByteBuffer in = ByteBuffer.wrap(value.bytes());
-    if (value.kind() != Value.Kind.BATCH || in.capacity() < HEADER) {
+    byte[] in = value.bytes();
+    if (value.kind() != Value.Kind.BATCH || in.length < HEADER) {
       return false;
     }
-    int count = in.getInt(1 + Long.BYTES);
+    int count = count(value);
     int at = HEADER;
     for (int i = 0; i < count; i++) {
-      int length = in.capacity() - at < Integer.BYTES ? -1 : in.getInt(at);
-      if (length < 0 || length > in.capacity() - at - Integer.BYTES) {
+      int length = in.length - at < Integer.BYTES ? -1 : (int) INTS.get(in, at);
+      if (length < 0 || length > in.length - at - Integer.BYTES) {
         return false;
       }
       at += Integer.BYTES + length;
     }
-    return count >= 0 && at == in.capacity();
+    return count >= 0 && at == in.length;
   }
 
   /** How many messages the batch contains. */
   public static int count(Value batch) {
-    return ByteBuffer.wrap(batch.bytes()).getInt(1 + Long.BYTES);
+    return (int) INTS.get(batch.bytes(), 1 + Long.BYTES);
   }
 
   /**

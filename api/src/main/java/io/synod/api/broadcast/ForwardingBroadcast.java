@@ -205,6 +205,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public void deliverTo(Receiver receiver) {
+    inner.deliverTo(receiver);
+  }
+
+  @Override
   public void afterAccepted(LongConsumer receiver) {
     inner.afterAccepted(receiver);
   }

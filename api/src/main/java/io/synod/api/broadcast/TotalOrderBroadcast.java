@@ -1,5 +1,6 @@
 package io.synod.api.broadcast;
 
+import io.synod.api.effect.Snapshots;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.ConsensusEvent;
 import io.synod.api.message.BroadcastMessage;
@@ -178,6 +179,13 @@ public interface TotalOrderBroadcast {
   default void keepLogWhile(BooleanSupplier needed) {}
 
   /**
+   * Sets what takes the delivered values. Set once, before the recovery. A broadcast that ignores
+   * it stays correct, but its node does not vote while a snapshot of a peer is restored, or while
+   * the state machine is far behind.
+   */
+  default void deliverTo(Receiver receiver) {}
+
+  /**
    * Callers at other nodes are waiting for decisions. For some time this node therefore sends each
    * decision at once, instead of with the next proposal.
    */
@@ -212,6 +220,38 @@ public interface TotalOrderBroadcast {
 
   /** Ends a turn of the loop: proposes the queued messages and sends the messages that are due. */
   void endOfTurn();
+
+  /** The state machine, which runs on another thread and may be slow. */
+  interface Receiver {
+    /**
+     * About how many more bytes of values it takes now. While that is 0, decisions should be
+     * learned but not delivered. Ask again at the end of each turn.
+     */
+    long room();
+
+    /**
+     * Whether a peer can send the values again that are not delivered yet, and have that size.
+     * Otherwise they must be kept.
+     */
+    default boolean isAtPeer(long bytes) {
+      return false;
+    }
+
+    /**
+     * The snapshot of a peer has arrived. Commit it when {@code then} is called, on the loop and
+     * perhaps within this call.
+     */
+    default void prepare(InstanceId last, Runnable then) {
+      then.run();
+    }
+
+    /**
+     * Restores the snapshot up to {@code last}, which {@link Snapshots#commitReceived} has just
+     * made the newest, and runs {@code then} on the loop. Report {@link
+     * BroadcastEvent.SnapshotInstalled} only then, unless {@code last} is delivered by that time.
+     */
+    void restore(InstanceId last, Runnable then);
+  }
 
   /** Provides the time to write into the log. */
   interface TimeSource {

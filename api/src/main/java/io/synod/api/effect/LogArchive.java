@@ -42,6 +42,11 @@ public interface LogArchive {
     then.accept(List.of());
   }
 
+  /** Makes all values so far durable, and then calls back. */
+  default void sync(Runnable then) {
+    then.run();
+  }
+
   /** Later values stay also beyond the limit of its size, unless the disk is almost full. */
   default void keepAfter(InstanceId needless) {}
 }

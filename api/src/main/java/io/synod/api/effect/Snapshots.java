@@ -83,6 +83,14 @@ public interface Snapshots {
   }
 
   /**
+   * Fixes the files of a state on disk for the next {@link #write}. Called on the thread of the
+   * state machine, in the same step as its {@code snapshot()}. A failure is left to that write.
+   *
+   * @param level that of the log, which says what a snapshot may contain
+   */
+  default void captureFiles(int level) {}
+
+  /**
    * Writes a new snapshot, makes it durable, and then makes it the newest. One at a time. Does not
    * release the content.
    */
@@ -124,10 +132,18 @@ public interface Snapshots {
   void commitReceived(Consumer<Boolean> then);
 
   /**
-   * Gives the newest snapshot to {@code reader} before it returns. This is the only call that may
-   * block the loop; the node is then starting or behind, and serves no requests.
+   * Gives the newest snapshot to {@code reader} before it returns. Called on the thread of the
+   * state machine, because a state on disk is opened with the files of the snapshot.
    */
   void restoreLatest(Reader reader);
+
+  /**
+   * As {@link #restoreLatest}, but leaves the state machine alone. This is the only call that
+   * blocks the loop; the node is then starting, and reads only the first bytes.
+   */
+  default void readLatest(Reader reader) {
+    restoreLatest(reader);
+  }
 
   /**
    * As {@link #restoreLatest}, for a snapshot that was received. If {@code reader} throws, the

@@ -1,6 +1,9 @@
 package io.synod.api.format;
 
+import io.synod.api.model.NodeId;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +60,13 @@ public enum Feature {
   RESULT_COMPARISON(5, Place.LOG, "the comparison of the replicas' results"),
   MEMBER_GOALS(5, Place.LOG, "goals for the members"),
   SIDE_CONNECTIONS(5, Place.MESSAGES, "connections for the heartbeats of a busy node"),
-  REBUILDS(5, Place.MESSAGES, "requests for a snapshot that replaces the state of a replica");
+  REBUILDS(5, Place.MESSAGES, "requests for a snapshot that replaces the state of a replica"),
+  MACHINE_REPORTS(6, Place.MESSAGES, "reports of a state machine that lags or takes a snapshot"),
+  EXACT_SNAPSHOTS(6, Place.TYPED_DATA,
+      "snapshots with exact classes and shared values, and the comparison of orders"),
+  FEED_COPIES(6, Place.MESSAGES, "the copy of the change feed for a new replica"),
+  DOTTED_NAMES(6, Place.LOG, "dots in the names of nodes"),
+  SNAPSHOT_DIRECTORIES(6, Place.LOG, "subdirectories in the snapshots of a state on disk");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;
@@ -104,6 +113,12 @@ public enum Feature {
   /** The error for a request that needs this feature. {@code request} is its subject. */
   public String refusal(String request) {
     return refusal(request, level);
+  }
+
+  /** Why a cluster of that level cannot take one of these names, if that is so. */
+  public static Optional<String> refusalOfNames(Collection<NodeId> names, int clusterLevel) {
+    return names.stream().filter(id -> !DOTTED_NAMES.isIn(clusterLevel) && id.name().contains("."))
+        .findFirst().map(id -> DOTTED_NAMES.refusal("the dot in the name " + id));
   }
 
   /** The same for a level. Not for the result of a command, which all releases must word alike. */

@@ -37,8 +37,8 @@ public record ChangePlan(
    *
    * @param tolerates the service continues after the failure of any members up to this number;
    *     -1 if it has stopped
-   * @param silent members that vote or may lead, but do not answer or have lost their vote; they
-   *     count as failed
+   * @param silent members that vote or may lead, but do not answer, have lost their vote, or have a
+   *     full or hanging disk; they count as failed
    * @param smallestLoss a smallest set of members whose failure stops progress
    * @param confirming the witnesses with which a node can continue after a restart
    */

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Changes the members while the service runs. Any node accepts a change: a node that does not lead
+ * Changes the members while the service runs. Any member accepts a change: one that does not lead
  * asks the leader, and if that one fails, the next leader. Any thread may call; no method blocks.
  * Stages and progress messages arrive on the executor that the node was built with.
  */
@@ -24,6 +24,10 @@ public interface Membership {
    * then the log makes the next era, then the stage waits until that era is active. Repeating a
    * change that has been made gives the same answer. Without a leader or a quorum the change is
    * refused within seconds.
+   *
+   * <p>A node that is no member can request only its own {@link Change.Add}. It asks a member that
+   * it knows, from {@code synod.members} or from its store. With TLS, its certificate must also
+   * name a user with the role admin.
    *
    * @param progress receives a sentence whenever the change has reached another step
    * @return {@link ChangeOutcome.Active} when the removed members may be stopped; any other

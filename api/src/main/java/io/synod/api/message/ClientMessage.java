@@ -3,6 +3,7 @@ package io.synod.api.message;
 import io.synod.api.MayGrow;
 import io.synod.api.log.AppliedCommand;
 import io.synod.api.log.Position;
+import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
  * client --- Submit --------&gt; node --- Result | Results | Refusal --&gt;
  * client --- Query ---------&gt; node --- QueryResult | Refusal --&gt;
  * client --- ReadLog -------&gt; node --- LogResult | Refusal --&gt;
+ * new node - Join ----------&gt; node --- Joining (repeated) --&gt;
  * client --- Ping ----------&gt; node --- Pong | Working | Stalled | Refusal --&gt;
  * </pre>
  *
@@ -221,17 +223,18 @@ public sealed interface ClientMessage {
    * The reason why a request was refused; {@code about} is its sequence, nonce or request number.
    */
   record Refusal(Kind kind, long session, long about, String reason) implements ClientMessage {
-    /** Part of the text, because clients of earlier releases cannot read another kind. */
-    private static final String FULL_DISK = " (refused for lack of space)";
-
-    /** Says that no command of that message was taken, and that the first may be withdrawn. */
+    /**
+     * The disk or the heap is full: no command of that message was taken, and the first may be
+     * withdrawn.
+     */
     public static Refusal forFullDisk(Submit submit, String reason) {
-      return new Refusal(Kind.OVERLOADED, submit.session(), submit.sequence(), reason + FULL_DISK);
+      return new Refusal(Kind.OVERLOADED, submit.session(), submit.sequence(),
+          reason + KnownError.NO_SPACE.words());
     }
 
     /** Whether {@link #forFullDisk} has made it. */
     public boolean isForFullDisk() {
-      return kind == Kind.OVERLOADED && reason.endsWith(FULL_DISK);
+      return kind == Kind.OVERLOADED && KnownError.of(reason) == KnownError.NO_SPACE;
     }
 
     @Override
@@ -273,6 +276,27 @@ public sealed interface ClientMessage {
       INVALID
     }
   }
+
+  /**
+   * A node that is no member asks for its own addition. Needs the role that may change the members.
+   *
+   * @param seat as {@link io.synod.api.membership.Seat#parse} reads it
+   * @param expected the era that must be the last one; empty for any
+   */
+  record Join(String seat, Optional<Era> expected) implements ClientMessage {
+    @Override
+    public long size() {
+      return BASE_SIZE + seat.length();
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String why) {
+      return Optional.of(new Refusal(Refusal.Kind.INVALID, 0, 0, why));
+    }
+  }
+
+  /** What that change waits for, as a text, and its outcome once that is known. */
+  record Joining(String step, Optional<ChangeOutcome> outcome) implements ClientMessage {}
 
   /** Keeps a connection and its session alive. Each ping gets exactly one answer. */
   record Ping(long session) implements ClientMessage {

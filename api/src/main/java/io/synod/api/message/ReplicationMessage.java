@@ -108,6 +108,12 @@ public sealed interface ReplicationMessage extends Message {
    */
   record AllowedLevel(int level, boolean asks) implements ReplicationMessage {}
 
+  /**
+   * The sender's state machine is behind its log, or takes a snapshot. Repeated while that lasts,
+   * and sent once more when it has ended.
+   */
+  record MachineReport(boolean lags, boolean takesSnapshot) implements ReplicationMessage {}
+
   /** An operator asks the leader to raise the log to this level. */
   record RaiseLevel(int level) implements ReplicationMessage {}
 
@@ -139,6 +145,30 @@ public sealed interface ReplicationMessage extends Message {
 
   /** The snapshot for a {@code FetchSnapshot} is being taken, unless there is a {@code refusal}. */
   record SnapshotPending(String refusal) implements ReplicationMessage {}
+
+  /**
+   * Asks for the applied values of the change feed that follow {@code after}, up to {@code upTo}.
+   *
+   * @param fromFiles whether the sender has room for more than the receiver keeps in memory
+   */
+  record FetchFeed(InstanceId after, InstanceId upTo, boolean fromFiles)
+      implements ReplicationMessage {}
+
+  /**
+   * The answer: the oldest of the wanted values that the sender still has, consecutive, and each as
+   * in a log file. Empty if it has none.
+   */
+  record FeedPart(InstanceId after, List<byte[]> values) implements ReplicationMessage {
+    /** Copies the list. */
+    public FeedPart {
+      values = List.copyOf(values);
+    }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(values, value -> value.length);
+    }
+  }
 
   /** Asks a replica for the hash that an entry of that instance has made it compute. */
   record RequestStateHash(InstanceId instance) implements ReplicationMessage {}

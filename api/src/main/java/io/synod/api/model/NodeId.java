@@ -3,9 +3,9 @@ package io.synod.api.model;
 import java.util.Objects;
 
 /**
- * The permanent name of a node, such as {@code n1}. It is not an address. If the node gets another
- * store, the store has another incarnation. Ordered by length, then by characters, so that n2
- * precedes n10.
+ * The permanent name of a node, such as {@code n1} or {@code db1.example.org}. It is not an
+ * address. If the node gets another store, the store has another incarnation. Ordered by length,
+ * then by characters, so that n2 precedes n10.
  */
 public record NodeId(String name) implements Comparable<NodeId> {
   private static final int MAX = 64;
@@ -15,8 +15,9 @@ public record NodeId(String name) implements Comparable<NodeId> {
     Objects.requireNonNull(name, "name");
     if (name.isEmpty() || name.length() > MAX || !allowed(name)) {
       throw new IllegalArgumentException(
-          "a node id is 1 to 64 letters, digits, '-' or '_', but was "
-              + (name.length() > MAX ? name.length() + " characters long" : "'" + name + "'"));
+          "a node id is 1 to 64 letters, digits, '-' or '_', with single dots between them, but"
+              + " was " + (name.length() > MAX
+                  ? name.length() + " characters long" : "'" + name + "'"));
     }
     name = name.intern(); // each message compares several ids
   }
@@ -29,7 +30,8 @@ public record NodeId(String name) implements Comparable<NodeId> {
   private static boolean allowed(String name) {
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
-      if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+      boolean isInnerDot = c == '.' && i > 0 && i < name.length() - 1 && name.charAt(i - 1) != '.';
+      if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '-' || c == '_' || isInnerDot)) {
         return false;
       }
     }

@@ -17,8 +17,9 @@ public enum Divergence {
   /** The states of some replicas differ. */
   STATES,
   /**
-   * A majority of the replicas has one state, and this one has another. It serves and votes, but
-   * gives no snapshot to a peer, and refuses {@link Node#backup}.
+   * A majority of the replicas has one state, and this one has another. Either may be right. This
+   * one serves and votes, but gives its snapshot to a peer only for {@link Node#rebuildFrom}. A
+   * program saves it with {@link Node#forceBackup}.
    */
   OWN_STATE
 }

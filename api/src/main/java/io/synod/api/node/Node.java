@@ -150,8 +150,8 @@ public interface Node extends ClusterAccess, AutoCloseable {
    *
    * <p>The stage has the last instance of the snapshot, when that is durable and restored. It fails
    * with an {@link IllegalStateException} if the source is no other replica, does not answer, has
-   * an earlier release, differs from a majority or cannot take a snapshot, or if no other node can
-   * lead. This replica then goes on with the state that it had.
+   * an earlier release or cannot take a snapshot, or if no other node can lead. This replica then
+   * goes on with the state that it had. The source may be in a minority.
    */
   default CompletionStage<InstanceId> rebuildFrom(NodeId source) {
     return CompletableFuture.failedStage(missing("rebuildFrom"));
@@ -165,6 +165,18 @@ public interface Node extends ClusterAccess, AutoCloseable {
    */
   default CompletionStage<StateComparison> verify() {
     throw missing("verify");
+  }
+
+  /**
+   * Allows the changes of members that were refused because replicas differ, and ends the warnings
+   * about replicas that have left. The state of a replica that leaves is then lost, even if it was
+   * the right one. Any thread; does not block.
+   *
+   * <p>Each running replica accepts the differences that it knows now, until it restarts. The stage
+   * then has a new comparison, and fails like that of {@link #verify}.
+   */
+  default CompletionStage<StateComparison> acceptDifferences() {
+    return CompletableFuture.failedStage(missing("acceptDifferences"));
   }
 
   /**
@@ -192,12 +204,13 @@ public interface Node extends ClusterAccess, AutoCloseable {
   CompletionStage<Void> stopped();
 
   /**
-   * Stops the node; everything acknowledged is durable. A leader first waits until another member
-   * leads, for a second at most, so that the service continues without a pause. Blocks until the
-   * node has stopped, but only for a limited time: if user code does not return, it logs where that
-   * code is and returns. May be called several times, from any thread, also in a callback or in a
-   * shutdown hook. On the loop of the node it returns at once, and the node stops after the current
-   * step.
+   * Stops the node; everything acknowledged is durable. It first refuses new commands, and gives
+   * the open ones up to three seconds to end. A leader also waits until another member leads, for a
+   * second at most, so that the service continues without a pause. Blocks until the node has
+   * stopped, but only for a limited time: if user code does not return, it logs where that code is
+   * and returns. All stages complete in any case. May be called several times, from any thread,
+   * also in a callback or in a shutdown hook. In the state machine and on the loop of the node it
+   * returns at once, and the node stops after the current step.
    */
   @Override
   void close();

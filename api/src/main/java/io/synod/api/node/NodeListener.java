@@ -2,6 +2,7 @@ package io.synod.api.node;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.NodeId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,6 +32,14 @@ public interface NodeListener {
    * (5 s), in a host plus {@code synod.host.timeout}, unless its process or its loop stands still.
    */
   default void leadershipLost() {}
+
+  /**
+   * That node leads now as far as this one knows; empty if it knows none, or has stopped. Called at
+   * every replica, first with the current state. The leader hears its own name just before
+   * {@link #leadershipGained}. This is a hint, for example to redirect clients: two nodes may name
+   * different leaders for a moment. An auxiliary usually knows none.
+   */
+  default void leaderChanged(Optional<NodeId> leader) {}
 
   /** A configuration is active. Called first with the current one. */
   default void configurationChanged(Era era, Configuration configuration) {}

@@ -35,6 +35,7 @@ import java.util.Optional;
  *     cluster; an auxiliary has no log, and does not know it
  * @param clusterId equal at all nodes of a cluster; {@link ClusterId#NONE} until the node knows it
  * @param divergence whether the replicas differ; the warning then says where
+ * @param backlog what waits for the state machine
  */
 @MayGrow
 public record NodeStatus(
@@ -43,7 +44,20 @@ public record NodeStatus(
     InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
     Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
     boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId,
-    Divergence divergence) {
+    Divergence divergence, MachineBacklog backlog) {
+  /** For a state machine that is idle. */
+  public NodeStatus(
+      NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,
+      boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
+      InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
+      Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
+      boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId,
+      Divergence divergence) {
+    this(node, incarnation, epoch, leader, leading, voting, promised, era, configuration, decided,
+        applied, commands, firstIndex, snapshot, snapshotProblem, pendingCommands, problem,
+        localProblem, warning, logFormat, clusterId, divergence, MachineBacklog.NONE);
+  }
+
   /** The status of a node that knows of no divergence. */
   public NodeStatus(
       NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,

@@ -17,7 +17,7 @@ public final class ProcessCounts {
   public enum Via { CLIENT, LOCAL, REDIS }
 
   /** What the replicas of a host add up. The first two never fall, also if a replica leaves. */
-  public enum Sum { DECIDED, COMMANDS, WAITING, SNAPSHOT_BYTES }
+  public enum Sum { DECIDED, COMMANDS, WAITING, SNAPSHOT_BYTES, MACHINES_BEHIND }
 
   /** The resources of every started node and host implement it. */
   public interface Source {

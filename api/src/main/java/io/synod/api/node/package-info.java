@@ -6,8 +6,9 @@
  * layers below the state machine.
  */
 @Internal(except = {
-    ClusterAccess.class, Divergence.class, Health.class, Node.class, NodeListener.class,
-    NodeObserver.class, NodeResources.class, NodeStatus.class, OpenWork.class, UpgradeStatus.class
+    ClusterAccess.class, Divergence.class, Health.class, MachineBacklog.class, Node.class,
+    NodeListener.class, NodeObserver.class, NodeResources.class, NodeStatus.class, OpenWork.class,
+    UpgradeStatus.class
 })
 package io.synod.api.node;
 

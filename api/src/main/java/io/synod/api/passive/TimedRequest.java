@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,27 @@ public final class TimedRequest {
   private static final long SLOWEST_BYTES_PER_SECOND = 32 << 10;
 
   private TimedRequest() {}
+
+  /**
+   * Ends the threads and connections of a client, which otherwise stay until a garbage collection.
+   * Call it in {@link ConditionalStore#close}: a store is opened again after each failure. Requests
+   * that still run fail. Any thread; does not block.
+   */
+  public static void close(HttpClient http) {
+    try {
+      HttpClient.class.getMethod("shutdownNow").invoke(http);
+    } catch (ReflectiveOperationException beforeJava21) {
+      // There a client stops when its thread is interrupted, whose name has the client's number.
+      String name = http.toString().replaceFirst(".*\\((\\d+)\\)", "HttpClient-$1-SelectorManager");
+      ThreadGroup all = Thread.currentThread().getThreadGroup();
+      while (all.getParent() != null) {
+        all = all.getParent();
+      }
+      Thread[] threads = new Thread[2 * all.activeCount()];
+      Arrays.stream(threads, 0, all.enumerate(threads))
+          .filter(thread -> thread.getName().equals(name)).forEach(Thread::interrupt);
+    }
+  }
 
   /**
    * How long a request of so many bytes may be on its way: a second for each 32 KiB. The sender

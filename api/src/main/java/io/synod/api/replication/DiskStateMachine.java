@@ -21,7 +21,7 @@ import java.util.Set;
  * Never reject the command or return an error as its result: the other replicas apply it. In a
  * query it stops the replica only if its cause is a {@link io.synod.api.storage.StorageException}.
  *
- * <p>The node calls these methods on its loop, one at a time, unless they say otherwise.
+ * <p>The state machine's thread calls these methods, unless they say otherwise.
  */
 public interface DiskStateMachine extends StateMachine {
   /** The part of {@link #snapshotFiles} that runs beside later commands. */
@@ -33,7 +33,7 @@ public interface DiskStateMachine extends StateMachine {
     /**
      * Completes the files. Called once on another thread, and never at the same time as
      * {@link DiskStateMachine#close}; not at all if that comes first. May take long, but must not
-     * wait for the loop. If it throws, the node keeps its log and tries again later.
+     * wait for the state machine. If it throws, the node keeps its log and tries again later.
      */
     void finish() throws IOException;
   }
@@ -47,12 +47,13 @@ public interface DiskStateMachine extends StateMachine {
 
   /**
    * Puts the present state into {@code target}, an empty directory on the same file system: hard
-   * links of {@linkplain #isImmutable immutable} files, and copies of the others. Subdirectories
-   * are not possible. The node forces the files.
+   * links of {@linkplain #isImmutable immutable} files, and copies of the others. It may have
+   * subdirectories, but no symbolic links. The node forces the files.
    *
-   * <p>It follows {@link #snapshot()} without a command in between, and the node answers no request
-   * meanwhile. So only fix the state here, and leave slow work to the result. Later commands must
-   * not show in the files. If the method throws, the node keeps its log and tries again later.
+   * <p>It follows {@link #snapshot()} without a command in between. It may do all the work, while
+   * this replica applies nothing, or only fix the state and leave the rest to the result. Later
+   * commands must not show in the files. If the method throws, the node keeps its log and tries
+   * again later.
    */
   Remainder snapshotFiles(Path target) throws IOException;
 
@@ -62,10 +63,11 @@ public interface DiskStateMachine extends StateMachine {
    * checksums in its new files. Must not change the directory, or use the present state.
    *
    * <p>Called on another thread before a new snapshot replaces the log and the snapshot before it,
-   * perhaps also after {@link #close}. Called on the loop, with no new files, before {@link #open}
-   * gets the files of a snapshot; there every exception stops the replica.
+   * perhaps also after {@link #close}. Called on the state machine's thread, with no new files,
+   * before {@link #open} gets the files of a snapshot; there every exception stops the replica.
    *
-   * @param newFiles the names of the files that the snapshot before did not have
+   * @param newFiles the files that the snapshot before did not have, named as for
+   *     {@link #isImmutable}
    * @throws io.synod.api.storage.StorageException if a file is damaged. The replica stops, and
    *     keeps its snapshot and its log. After any other exception it tries again later
    */
@@ -75,6 +77,8 @@ public interface DiskStateMachine extends StateMachine {
    * Whether a file of this name is never written again once it is in a snapshot. It may be deleted,
    * and a new file may get its name. Snapshots and the working directory share such files. Any
    * thread; depends on the name alone.
+   *
+   * @param file its path within the snapshot, with {@code /} between the parts on every system
    */
   default boolean isImmutable(String file) {
     return false;

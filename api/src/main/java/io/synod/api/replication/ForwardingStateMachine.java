@@ -29,6 +29,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public Extras extras() {
+    return inner().extras();
+  }
+
+  @Override
   public void endOfBatch(Context context) {
     inner().endOfBatch(context);
   }

@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The application that is replicated. All calls come from the node's one loop thread. {@code apply}
- * must be deterministic: its effect may depend on the state, the command and the context only, not
- * on a clock, random numbers or the order of a hash map.
+ * The application that is replicated. One thread of the node makes all calls; in a host, threads of
+ * a pool do, one at a time. {@code apply} must be deterministic: its effect may depend on the
+ * state, the command and the context only, not on a clock, random numbers or the order of a hash
+ * map.
  *
  * <p>A state machine must be empty when its node starts. The node restores the newest snapshot, if
  * there is one, and applies all later commands again. So a state machine that keeps its data
@@ -28,18 +29,19 @@ import java.util.OptionalLong;
  * Give each node a new instance: a node warns about one that another node has used, and stops if a
  * command has another result there than at the first time.
  *
- * <p>While a method runs, the node answers no request. The method must return quickly, and must not
- * wait for anything that the node does, such as the outcome of another command. It may call
- * {@code Node.close()}, which returns at once there; the node stops after the method. To stop the
- * node because of an error, throw an exception instead of calling {@code System.exit()}.
+ * <p>A method may block for any time. The node goes on voting meanwhile, and only the commands and
+ * reads at this node wait, until their time-out. So a method must not wait for the outcome of
+ * another request. It may call {@code Node.close()}, which returns at once there; the node stops
+ * after the method. To stop the node because of an error, throw an exception instead of calling
+ * {@code System.exit()}.
  *
  * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote},
  * {@code restore}, {@code background} and the methods for the origin; docs/user-code.md describes
  * each case.
  *
  * <p>Let a decorator extend {@link ForwardingStateMachine}. If it inherits a default method that
- * the machine inside it overrides, the status of the node warns. Later releases add no hooks here,
- * apart from at most one accessor for all of them.
+ * the machine inside it overrides, the status of the node warns. Later releases add hooks only to
+ * {@link Extras}.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */
@@ -155,6 +157,33 @@ public interface StateMachine {
   }
 
   /**
+   * Optional facts about a state machine. They never affect the replicated state. Later releases
+   * may add methods, each with a default. If one throws, its default counts.
+   */
+  interface Extras {
+    /** All defaults. */
+    Extras NONE = new Extras() {};
+
+    /**
+     * About how many bytes of the heap the state needs; 0 if that is unknown. The node asks after
+     * its start and after each snapshot. Its status warns if a restore may soon not fit.
+     */
+    default long heapBytes() {
+      return 0;
+    }
+
+    /** Whether {@link Limits#dataBytes} has no effect, which {@code synod limits} then says. */
+    default boolean ignoresDataLimit() {
+      return false;
+    }
+  }
+
+  /** The further hooks of this state machine, never null. Must change nothing. */
+  default Extras extras() {
+    return Extras.NONE;
+  }
+
+  /**
    * Applies a command and returns its result; null is an empty result. The node keeps a copy for
    * retries. If the result is larger than {@link Limits#resultBytes},
    * the command counts as applied and its caller receives {@link Outcome.ResultDropped}.
@@ -185,10 +214,11 @@ public interface StateMachine {
   }
 
   /**
-   * Whether a node takes this command although its disk is almost full, out of its reserve. Return
-   * true for commands that delete data, or end work that has begun, and add little or nothing.
-   * Without such commands, a state that fills its disk can only be given a larger one. Asked only
-   * while space is short. Must change nothing. If the method throws, the answer is false.
+   * Whether a node takes this command although its disk or heap is almost full. Return true for
+   * commands that delete data, or end work that has begun, and add little or nothing. Without such
+   * commands, a state that fills its space can only be given more. Asked only while space is short;
+   * with a full heap, only for up to 64 KiB. Must change nothing. If it throws, the answer is
+   * false.
    *
    * @param command not to be changed; it may be malformed
    */
@@ -210,10 +240,10 @@ public interface StateMachine {
 
   /**
    * What this replica wants to tell all replicas through the log, such as the members or a fact
-   * about its release; empty if nothing. The node asks very often, so the method must be fast, and
-   * it must not change the replicated state. A note may be lost, or applied twice: return it until
-   * the state shows that it was applied. Keep it small, like a command. If the method throws, the
-   * node logs this and asks again later.
+   * about its release; empty if nothing. The node asks very often. The method must not change the
+   * replicated state. A note may be lost, or applied twice: return it until the state shows that it
+   * was applied. Keep it small, like a command. If the method throws, the node logs this and asks
+   * again later.
    *
    * @param cluster valid during the call only
    */
@@ -225,7 +255,7 @@ public interface StateMachine {
    * Whether the first requests after the start of this node should wait, because {@linkplain #note
    * notes} of the replicas are about to change how they are handled. This is only a wish: commands
    * wait for at most half of the request time-out, reads for 2 s, and neither waits if a replica is
-   * down or the method throws. Must be fast, and change nothing.
+   * down or the method throws. Must change nothing.
    *
    * @param cluster valid during the call only
    */
@@ -305,8 +335,8 @@ public interface StateMachine {
   }
 
   /**
-   * The transactions and leases in the state, for metrics. Must be fast, and change nothing. An
-   * exception only leaves the metrics without a value.
+   * The transactions and leases in the state, for metrics. Must change nothing. An exception only
+   * leaves the metrics without a value.
    *
    * @param nowMillis as {@link Context#nowMillis}
    */
@@ -333,8 +363,7 @@ public interface StateMachine {
   /**
    * The earliest log time after {@code timeMillis} at which something ends by itself, such as a key
    * or a lease; empty if there is none. The leader then writes the time into the log, so that
-   * queries at all replicas notice the end even if no command arrives. Called many times a second,
-   * so it must be fast.
+   * queries at all replicas notice the end even if no command arrives. Called after each batch.
    */
   default OptionalLong nextDeadlineMillis(long timeMillis) {
     return OptionalLong.empty();
@@ -366,9 +395,9 @@ public interface StateMachine {
    * The present state for a consumer, who gets these bytes as a {@code StateStream} and follows
    * the log; empty if this state machine offers none. Later commands must not show in the stream.
    *
-   * <p>The node reads it on its loop, a page at a time and between commands, so produce the bytes
-   * when they are read. Up to four streams are open at a time. The node closes each one when the
-   * consumer has ended or fallen silent, or a peer's snapshot replaces the state; a
+   * <p>The state machine's thread reads it, a page at a time and between commands, so produce the
+   * bytes when they are read. Up to four streams are open at a time. The node closes each one when
+   * the consumer has ended or fallen silent, or a peer's snapshot replaces the state; a
    * {@link DiskStateMachine} is closed before. A node that stops does not close them. An exception
    * fails only this consumer.
    */

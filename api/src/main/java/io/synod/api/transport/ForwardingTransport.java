@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * Forwards all calls to another transport, also those that later releases add.
  * A decorator extends it and overrides some of them. Messages leave through {@link #send},
- * {@link #sendAhead}, {@link #sendAside} and {@link #prepare}: override them to see all, or let
+ * {@link #sendAhead} and {@link #prepare}: override them to see all, or let
  * {@code prepare} return nothing.
  */
 public abstract class ForwardingTransport implements Transport {
@@ -52,6 +52,7 @@ public abstract class ForwardingTransport implements Transport {
     inner.sendAhead(to, message);
   }
 
+  @Deprecated
   @Override
   public boolean sendAside(NodeId to, Message message) {
     return inner.sendAside(to, message);

@@ -1,5 +1,6 @@
 package io.synod.api.transport;
 
+import io.synod.api.message.KnownError;
 import io.synod.api.model.NodeId;
 
 /**
@@ -8,7 +9,7 @@ import io.synod.api.model.NodeId;
  */
 public enum NameClash {
   /** The peer refuses this process. */
-  OWN_NAME(" is connected to another process named ", ", and refuses this one. Give this one its"
+  OWN_NAME(KnownError.NAME_IN_USE.words(), ", and refuses this one. Give this one its"
       + " own synod.node and an empty directory, or stop the other and start this one again"),
   /** This process refuses a second one with the name of its peer. */
   PEERS_NAME(" refuses a second process that calls under the name ",

@@ -10,8 +10,7 @@ import java.util.Optional;
  * Sends messages between nodes. Best effort: when connections break, it may lose, duplicate and
  * reorder messages. It never blocks, and never throws because of a peer. The queue of each peer is
  * limited; when it is full, messages are dropped. The layers above send again what is lost. All
- * methods except {@code start}, {@code sendAside}, {@code listening} and {@code close} are called
- * on the loop only.
+ * methods except {@code start}, {@code listening} and {@code close} are called on the loop only.
  *
  * <p>The contract suites for transports check the following rules; a failure quotes its rule. To
  * log means to call {@link io.synod.api.plugin.Plugins.Log}. An address in a text is written as by
@@ -153,12 +152,11 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Sends a small message without the loop, which is busy: it needs no flush and no poll, and keeps
-   * no order with other messages. Called on one other thread, at any time after the start, and only
-   * in a cluster at level 5. Must not block.
+   * Does nothing, and returns false.
    *
-   * @return false if this transport cannot do so; peers then take a busy node for a failed one
+   * @deprecated no node calls it, because the state machine does not hold up the loop
    */
+  @Deprecated
   default boolean sendAside(NodeId to, Message message) {
     return false;
   }

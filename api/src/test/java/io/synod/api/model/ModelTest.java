@@ -62,7 +62,7 @@ class ModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "a b", "a/b", "a.b", "é", "n1\n"})
+  @ValueSource(strings = {"", "a b", "a/b", ".a", "a.", "a..b", "..", "é", "n1\n"})
   void nodeIdsThatCouldNotBeAFileNameAreRefused(String name) {
     assertThatThrownBy(() -> NodeId.of(name)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + name + "'");

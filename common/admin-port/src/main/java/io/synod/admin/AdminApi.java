@@ -46,6 +46,8 @@ record AdminApi(Served served, ServerMetrics metrics) {
 
       case SNAPSHOT -> with.apply(atReplica((node, request) -> snapshot(node)));
       case VERIFY -> with.apply(request -> served.verify(request).thenApply(VerifyApi::answer));
+      case ACCEPT_DIFFERENCES -> with.apply(
+          atReplica((node, request) -> node.acceptDifferences().thenApply(VerifyApi::answer)));
       case REBUILD -> with.apply(atReplica(VerifyApi::rebuild));
       case BACKUP -> routes.stream(route.path(), request -> backup(served.checked(request)));
       case LIMITS -> with.apply(atReplica(LimitsApi::new, LimitsApi::show));

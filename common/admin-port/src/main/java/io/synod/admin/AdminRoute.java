@@ -54,10 +54,12 @@ public enum AdminRoute {
       "takes a snapshot, and returns its `instance`, `bytes` and `millis`; 409 if that fails"),
   VERIFY(Scope.REPLICA, Form.POST, "/verify",
       "compares the replicas; 200 with the `verdict` `equal`, `different` or `incomplete`"),
+  ACCEPT_DIFFERENCES(Scope.REPLICA, Form.POST, "/verify/accept",
+      "allows changes of members although replicas differ, and answers like `/verify`"),
   REBUILD(Scope.REPLICA, Form.POST, "/rebuild", "with `?node=n3&from=n1`: replaces the state of"
       + " this node by a snapshot of that one, and returns its `instance`; 409 if that fails"),
   BACKUP(Scope.REPLICA, Form.POST, "/backup", "a [backup](formats.md#backups), not compressed;"
-      + " with `?force=true` of this replica, even if a majority has another state"),
+      + " with `?force=true` a host saves its own replica"),
   MEMBERS(Scope.NODE, Form.GET, "/members",
       "the members and a pending change, as `members list --json`"),
   CHANGE_MEMBERS(Scope.NODE, Form.POST_WITH_BODY, "/members",
@@ -87,8 +89,6 @@ public enum AdminRoute {
 
   /** The most groups in one answer. */
   public static final int MAX_PAGE = 10_000;
-  /** How a host of any release refuses a request for a replica that names no group. */
-  public static final String MANY_GROUPS = "this is a host of many groups";
 
   /** What a request concerns. */
   public enum Scope {

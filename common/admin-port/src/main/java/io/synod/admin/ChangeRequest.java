@@ -7,6 +7,7 @@ import io.synod.admin.http.Json;
 import io.synod.admin.http.JsonBody;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -25,9 +26,6 @@ import java.util.Set;
  * {@code expectedEra}, the change is refused if another era is active.
  */
 public record ChangeRequest(Optional<Era> expected, Change change) {
-  /** All releases begin that refusal with these words. */
-  public static final String UNKNOWN_KIND = "unknown kind of change '";
-
   private static final String EXAMPLE = "{\"kind\":\"replace\",\"id\":\"n2\","
       + "\"seats\":[\"n4@host:7374\"],\"expectedEra\":0}";
 
@@ -55,7 +53,7 @@ public record ChangeRequest(Optional<Era> expected, Change change) {
       case "quorum" -> List.of("spec");
       case "mode" -> List.of("mode");
       case "variant" -> List.of("name", "seats");
-      default -> throw new IllegalArgumentException(UNKNOWN_KIND + kind
+      default -> throw new IllegalArgumentException(KnownError.UNKNOWN_CHANGE.words() + kind
           + "'; known: add, remove, replace, set, quorum, mode, variant");
     };
   }

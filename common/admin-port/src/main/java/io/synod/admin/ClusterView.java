@@ -22,6 +22,7 @@ record ClusterView(
     sample.put("era", known.active().number());
     sample.put("commands", node.commands());
     sample.put("waiting", node.pendingCommands());
+    sample.put("machineLag", node.backlog().lag().toMillis());
     sample.put("lag", lag());
     sample.put("members", known.configuration().ids().stream().map(NodeId::name).toList());
     sample.put("troubles", troubles());

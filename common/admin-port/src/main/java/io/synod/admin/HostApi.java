@@ -7,6 +7,7 @@ import io.synod.admin.http.EventStream;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
@@ -146,7 +147,7 @@ final class HostApi implements Served {
 
   private static String name(AdminRequest request) {
     return GroupId.checkedName(request.optional(GROUP).orElseThrow(() ->
-        new IllegalArgumentException(AdminRoute.MANY_GROUPS + ": name one with --group, or"
+        new IllegalArgumentException(KnownError.NEEDS_GROUP.words() + ": name one with --group, or"
             + " as in " + request.path() + "?group=a")));
   }
 

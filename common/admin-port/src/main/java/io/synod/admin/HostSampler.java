@@ -26,6 +26,7 @@ record HostSampler(
     Map<String, Object> sample = new LinkedHashMap<>();
     sample.put("commands", counts.sum(ProcessCounts.Sum.COMMANDS));
     sample.put("waiting", counts.sum(ProcessCounts.Sum.WAITING));
+    sample.put("machinesBehind", counts.sum(ProcessCounts.Sum.MACHINES_BEHIND));
     sample.put("leaderChanges", recent.leaderChanges());
     sample.put("members", hosts.stream().map(each -> each.name().name()).toList());
     sample.put("troubles", hosts.stream().filter(each -> !each.isReady())

@@ -8,6 +8,7 @@ import io.synod.admin.http.AdminResponse;
 import io.synod.admin.http.JsonBody;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Limits;
+import io.synod.runtime.node.DataLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +22,8 @@ final class LimitsApi {
   private static final String RESULT = "maxResult";
   private static final String KEPT = "maxKeptResults";
   private static final String DATA = "maxData";
+  /** Only in an answer, which a script may send back. */
+  private static final String DATA_APPLIES = "maxDataApplies";
 
   private final Node node;
 
@@ -29,15 +32,23 @@ final class LimitsApi {
   }
 
   CompletionStage<AdminResponse> show(AdminRequest request) {
-    return Answers.soon(node.limits()).thenApply(limits -> AdminResponse.ok(fields(limits)));
+    return Answers.soon(node.limits()).thenApply(this::answer);
   }
 
   CompletionStage<AdminResponse> change(AdminRequest request) {
     Map<String, Long> wanted = read(request.body());
     return node.changeLimits(limits -> changed(limits, wanted)).handle((limits, failure) ->
-        failure == null ? AdminResponse.ok(fields(limits))
+        failure == null ? answer(limits)
             : AdminResponse.failed(AdminResponse.cause(failure) instanceof IllegalArgumentException
                 ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.CONFLICT, failure));
+  }
+
+  private AdminResponse answer(Limits limits) {
+    Map<String, Object> fields = fields(limits);
+    if (node instanceof DataLimit limit && limit.ignoresDataLimit()) {
+      fields.put(DATA_APPLIES, false);
+    }
+    return AdminResponse.ok(fields);
   }
 
   private static Map<String, Object> fields(Limits limits) {
@@ -61,6 +72,7 @@ final class LimitsApi {
   static Map<String, Long> read(byte[] body) {
     Map<String, Long> wanted = new LinkedHashMap<>();
     ObjectNode given = object(body);
+    given.remove(DATA_APPLIES);
     given.fieldNames().forEachRemaining(name -> {
       JsonNode value = given.get(name);
       boolean known = fields(Limits.DEFAULT).containsKey(name);

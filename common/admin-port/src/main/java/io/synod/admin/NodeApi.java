@@ -164,6 +164,9 @@ record NodeApi(Node node, Supplier<Health> ports, RecentMeasurements recent) imp
     fields.put("divergence", status.divergence().name().toLowerCase(Locale.ROOT));
     fields.put("snapshotProblem", status.snapshotProblem().orElse(null));
     fields.put("waiting", status.pendingCommands());
+    fields.put("machineLagMillis", status.backlog().lag().toMillis());
+    fields.put("machineBacklogBytes", status.backlog().bytes());
+    fields.put("machineCall", status.backlog().call().orElse(null));
     NodeResources resources = node.resources();
     fields.put("diskBytes", orNull(resources.dataBytes()));
     fields.put("diskFree", orNull(resources.freeDiskBytes()));

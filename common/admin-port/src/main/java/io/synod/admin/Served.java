@@ -52,7 +52,7 @@ sealed interface Served permits NodeApi, HostApi {
 
   /** The backup of the node, or of the group that the request names. */
   default CompletionStage<InputStream> backup(AdminRequest request) {
-    return replica(request).thenCompose(Node::backup);
+    return replica(request).thenCompose(Node::forceBackup); // a minority may be right
   }
 
   /** Compares the replicas of the node, or of the group that the request names. */

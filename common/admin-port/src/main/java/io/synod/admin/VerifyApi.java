@@ -47,6 +47,8 @@ final class VerifyApi {
     fields.put("verdict", result.verdict().name().toLowerCase(Locale.ROOT));
     fields.put("summary", result.describe());
     fields.put("differing", result.differing().stream().map(NodeId::name).toList());
+    fields.put("differingParts", result.differingParts());
+    fields.put("reorderedParts", result.reorderedParts());
     fields.put("replicas", all.stream().map(node -> replica(result, node)).toList());
     return fields;
   }

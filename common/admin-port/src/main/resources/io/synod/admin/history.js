@@ -64,6 +64,7 @@ const Recent = (() => {
     rate('requests', 'requests');
     rate('failures', 'failures');
     level('waits', sample => sample.waiting);
+    level('backlogs', sample => sample.machineLag ?? sample.machinesBehind);
     document.querySelectorAll('.begin').forEach(begin => {
       begin.textContent = Math.round(duration() / 60000) + ' min ago';
     });

@@ -7,6 +7,8 @@ import io.synod.api.message.ClientMessage.ChannelState;
 import io.synod.api.message.ClientMessage.CloseChannel;
 import io.synod.api.message.ClientMessage.Hosts;
 import io.synod.api.message.ClientMessage.InChannel;
+import io.synod.api.message.ClientMessage.Join;
+import io.synod.api.message.ClientMessage.Joining;
 import io.synod.api.message.ClientMessage.LogResult;
 import io.synod.api.message.ClientMessage.Members;
 import io.synod.api.message.ClientMessage.OpenChannel;
@@ -24,6 +26,7 @@ import io.synod.api.message.ClientMessage.Stalled;
 import io.synod.api.message.ClientMessage.Submit;
 import io.synod.api.message.ClientMessage.Working;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads and writes the messages between clients and nodes. */
@@ -37,6 +40,7 @@ final class ClientMessages {
     log(registry);
     nodes(registry);
     channels(registry);
+    joins(registry);
     registry.add(WireIds.REFUSAL, Refusal.class,
         (out, m) -> {
           WireEnums.REFUSALS.write(out, m.kind());
@@ -72,6 +76,22 @@ final class ClientMessages {
         (out, m) -> out.writeBoolean(m.query()), in -> new Working(in.flag()));
     registry.add(WireIds.STALLED, Stalled.class,
         (out, m) -> out.text(m.reason()), in -> new Stalled(in.text()));
+  }
+
+  private static void joins(TypeRegistry registry) {
+    registry.add(WireIds.JOIN, Join.class,
+        (out, m) -> {
+          out.text(m.seat());
+          out.writeBoolean(m.expected().isPresent());
+          m.expected().ifPresent(out::era);
+        },
+        in -> new Join(in.text(), in.flag() ? Optional.of(in.era()) : Optional.empty()));
+    registry.add(WireIds.JOINING, Joining.class,
+        (out, m) -> {
+          out.text(m.step());
+          ReconfigMessages.writeOutcome(out, m.outcome());
+        },
+        in -> new Joining(in.text(), ReconfigMessages.readOutcome(in)));
   }
 
   private static void channels(TypeRegistry registry) {

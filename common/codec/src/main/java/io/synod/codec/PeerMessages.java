@@ -15,10 +15,13 @@ import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.ReplicationMessage.AllowedLevel;
+import io.synod.api.message.ReplicationMessage.FeedPart;
+import io.synod.api.message.ReplicationMessage.FetchFeed;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.message.ReplicationMessage.MachineReport;
 import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
@@ -50,7 +53,24 @@ import java.util.stream.IntStream;
 final class PeerMessages {
   private PeerMessages() {}
 
+  private static void feed(TypeRegistry registry) {
+    registry.add(WireIds.FETCH_FEED, FetchFeed.class,
+        (out, m) -> {
+          out.instance(m.after());
+          out.instance(m.upTo());
+          out.writeBoolean(m.fromFiles());
+        },
+        in -> new FetchFeed(in.instance(), in.instance(), in.flag()));
+    registry.add(WireIds.FEED_PART, FeedPart.class,
+        (out, m) -> {
+          out.instance(m.after());
+          out.blobs(m.values());
+        },
+        in -> new FeedPart(in.instance(), in.blobs()));
+  }
+
   static void register(TypeRegistry registry) {
+    feed(registry);
     election(registry);
     broadcast(registry);
     snapshots(registry);
@@ -211,6 +231,12 @@ final class PeerMessages {
           out.writeBoolean(m.asks());
         },
         in -> new AllowedLevel(in.count(), in.flag()));
+    registry.add(WireIds.MACHINE_REPORT, MachineReport.class,
+        (out, m) -> {
+          out.writeBoolean(m.lags());
+          out.writeBoolean(m.takesSnapshot());
+        },
+        in -> new MachineReport(in.flag(), in.flag()));
     registry.add(WireIds.RAISE_LEVEL, RaiseLevel.class,
         (out, m) -> out.count(m.level()), in -> new RaiseLevel(in.count()));
     registry.add(WireIds.SKIP, Skip.class,

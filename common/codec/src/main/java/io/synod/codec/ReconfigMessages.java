@@ -111,7 +111,7 @@ final class ReconfigMessages {
     return changes;
   }
 
-  private static void writeOutcome(WireOutput out, Optional<ChangeOutcome> outcome) {
+  static void writeOutcome(WireOutput out, Optional<ChangeOutcome> outcome) {
     ChangeOutcome known = outcome.orElse(null);
     if (known == null) {
       out.writeByte(NONE);
@@ -132,7 +132,7 @@ final class ReconfigMessages {
     }
   }
 
-  private static Optional<ChangeOutcome> readOutcome(WireInput in) {
+  static Optional<ChangeOutcome> readOutcome(WireInput in) {
     byte kind = in.readByte();
     return switch (kind) {
       case NONE -> Optional.empty();

@@ -37,13 +37,16 @@ final class WireIds {
   static final int SNAPSHOT_CHUNK = 46;
   static final int FETCH_SNAPSHOT = 47;
   static final int SNAPSHOT_PENDING = 48;
+  static final int FETCH_FEED = 49;
+  static final int FEED_PART = 50;
 
   // The level of the log: 53 to 55.
   static final int ALLOWED_LEVEL = 53;
   static final int RAISE_LEVEL = 54;
   static final int LOG_FORMAT = 55;
 
-  // The replicated state machine: 56 to 63.
+  // The replicated state machine: 52, and 56 to 63.
+  static final int MACHINE_REPORT = 52;
   static final int FORWARD = 56;
   static final int FORWARD_REFUSED = 57;
   static final int READ_INDEX = 58;
@@ -98,6 +101,8 @@ final class WireIds {
   static final int CLOSE_CHANNEL = 89;
   static final int CHANNEL_STATE = 90;
   static final int IN_CHANNEL = 91;
+  static final int JOIN = 92;
+  static final int JOINING = 93;
 
   // The journal: 96 to 119.
   static final int EPOCH_STARTED = 96;

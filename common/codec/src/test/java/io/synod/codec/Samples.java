@@ -57,6 +57,7 @@ import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
+import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.AllowedLevel;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.Forward;
@@ -168,6 +169,9 @@ final class Samples {
   private static List<Message> ofStores() {
     return List.of(
         new Labeled(new ClusterId(-3), new AnnounceStore(STORE)),
+        new ReplicationMessage.MachineReport(true, false),
+        new ReplicationMessage.FetchFeed(InstanceId.NONE, InstanceId.of(9), true),
+        new ReplicationMessage.FeedPart(InstanceId.of(3), List.of(new byte[] {1, 2})),
         new StoreCheckMessage.AnnounceCluster(new ClusterId(-3), STORE, Incarnation.PRESENT),
         new AnnounceStore(STORE), new KnownStore(STORE, STORE),
         new KnownStore(STORE, new Incarnation(Long.MIN_VALUE)), new StoreLost(STORE),
@@ -268,6 +272,8 @@ final class Samples {
             new AppliedCommand(
                 new Position("c", AT, 3, -7), 9, new byte[2], List.of(new byte[1])))),
         new ClientMessage.Stalled("no leader is known"),
+        new ClientMessage.Join("n4@h:1", Optional.of(Era.ZERO)),
+        new ClientMessage.Joining("", Optional.of(new ChangeOutcome.Refused("no"))),
         new ClientMessage.Hosts("a:1", List.of("[::1]:7371")),
         new ClientMessage.OpenChannel(3, "orders"), new ClientMessage.CloseChannel(3),
         new ClientMessage.ChannelState(

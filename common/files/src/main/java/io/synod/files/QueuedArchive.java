@@ -86,6 +86,14 @@ public final class QueuedArchive implements LogArchive {
     });
   }
 
+  @Override
+  public void sync(Runnable then) {
+    afterWriting(() -> {
+      files.force();
+      return then;
+    });
+  }
+
   /** The worker runs {@code durable} when all values so far are on disk. */
   public void force(Runnable durable) {
     afterWriting(() -> {

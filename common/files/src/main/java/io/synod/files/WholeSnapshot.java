@@ -38,7 +38,7 @@ final class WholeSnapshot extends InputStream {
     WholeSnapshot whole = new WholeSnapshot(pool, state, links, damaged);
     try {
       Manifest manifest = Manifest.take(state);
-      pool.disk().emptied(links);
+      manifest.createDirectoriesIn(pool.disk().emptied(links));
       for (SnapshotFile file : manifest.files()) {
         pool.checkLength(file);
         pool.disk().link(pool.of(file), links.resolve(file.name()));

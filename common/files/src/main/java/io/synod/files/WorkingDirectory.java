@@ -1,5 +1,6 @@
 package io.synod.files;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.storage.StorageException;
 import java.io.BufferedInputStream;
@@ -64,7 +65,7 @@ public final class WorkingDirectory {
   public void open(Manifest manifest) throws IOException {
     close();
     try {
-      disk.emptied(work);
+      manifest.createDirectoriesIn(disk.emptied(work));
       for (SnapshotFile file : manifest.files()) {
         checkOut(file);
       }
@@ -115,27 +116,43 @@ public final class WorkingDirectory {
     }
   }
 
-  /** On the loop, in the same step as the stream of the snapshot. One at a time. */
-  public Staging stage() throws IOException {
+  /**
+   * On the machine's thread, in the same step as the stream of the snapshot. One at a time.
+   *
+   * @param level that of the log
+   */
+  public Staging stage(int level) throws IOException {
     Object begunIn = opening;
-    Set<Path> inWork = new HashSet<>(Disk.list(work));
+    Set<String> inWork = new HashSet<>(FileTree.of(work).files().keySet());
     DiskStateMachine.Remainder rest = Objects.requireNonNull(
         machine.snapshotFiles(disk.emptied(staging)), "snapshotFiles() returned null");
+    ChangingFiles changing = new ChangingFiles(disk, staging, FileTree.of(work));
     return () -> {
       finish(begunIn, rest);
-      inWork.addAll(Disk.list(work));
-      List<SnapshotFile> files = new ArrayList<>();
-      for (Path file : Disk.list(staging)) {
-        files.add(durable(file, file.getFileName().toString()));
-      }
-      Manifest manifest = Manifest.of(files);
-      checkStaged(files.stream().filter(file -> !file.equals(known.get(file.name())))
+      inWork.addAll(FileTree.of(work).files().keySet());
+      Manifest manifest = manifestOfStaged(level, changing);
+      checkStaged(manifest.files().stream().filter(file -> !file.equals(known.get(file.name())))
           .map(SnapshotFile::name).collect(Collectors.toUnmodifiableSet()));
-      neverInWork = files.stream().map(SnapshotFile::name)
-          .filter(name -> !inWork.contains(work.resolve(name))).collect(Collectors.toSet());
+      neverInWork = manifest.files().stream().map(SnapshotFile::name)
+          .filter(name -> !inWork.contains(name)).collect(Collectors.toSet());
       known = manifest.byName();
       return new Staged(manifest, staging);
     };
+  }
+
+  private Manifest manifestOfStaged(int level, ChangingFiles changing) throws IOException {
+    FileTree staged = FileTree.of(staging);
+    // A new log is about to rise.
+    if (!staged.directories().isEmpty() && !Feature.SNAPSHOT_DIRECTORIES.isIn(level)
+        && level > Feature.NEW_LOG) {
+      throw new IOException(Feature.SNAPSHOT_DIRECTORIES.refusal(
+          "the subdirectory " + staged.directories().get(0) + " of a snapshot"));
+    }
+    List<SnapshotFile> files = new ArrayList<>();
+    for (String name : staged.files().keySet()) {
+      files.add(durable(name, changing));
+    }
+    return Manifest.of(files, staged.directories());
   }
 
   /** Follows the hashes, so that damage at any moment is found by one of the two. */
@@ -157,11 +174,9 @@ public final class WorkingDirectory {
   }
 
   private Set<String> stagedVersions() throws IOException {
-    Set<String> versions = new HashSet<>();
-    for (Path file : Disk.list(staging)) {
-      versions.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
-    }
-    return versions;
+    return FileTree.of(staging).files().entrySet().stream()
+        .map(file -> file.getKey() + " " + FileTree.version(file.getValue()))
+        .collect(Collectors.toSet());
   }
 
   private StorageException damagedWork(String what, Throwable cause) {
@@ -183,14 +198,16 @@ public final class WorkingDirectory {
   }
 
   /** Names repeat, so a known hash counts only for the very file that it was made of. */
-  private SnapshotFile durable(Path file, String name) throws IOException {
+  private SnapshotFile durable(String name, ChangingFiles changing) throws IOException {
+    Path file = staging.resolve(name);
     SnapshotFile before = known.get(name);
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new IOException(name + " is no plain file: a snapshot has no subdirectories and no"
-          + " symbolic links");
+      throw new IOException(name + " is no plain file: a snapshot has no symbolic links");
     } else if (!machine.isImmutable(name) && disk.isSameFile(file, work.resolve(name))) {
       throw new IOException(name + " is a link to a file that may change: copy it, or let"
           + " isImmutable() say that it never changes");
+    } else if (!machine.isImmutable(name)) {
+      changing.separate(name);
     } else if (before != null && disk.isSameFile(file, pool.of(before))) {
       pool.checkLength(before, file); // the snapshot of a peer may empty the pool at any time
       return before;

@@ -35,9 +35,12 @@ public final class ClientRoles implements AutoCloseable {
       return false;
     }
     if (message.content() instanceof ClientMessage.ReadLog && !showsLogTo(caller, role.get())) {
-      message.refusal("this user may not read the log: add the name to "
-          + SecuritySettings.LOG_READERS.key() + " of the nodes")
-          .map(message::withContent).ifPresent(link::send);
+      refuse(link, message, "this user may not read the log: add the name to "
+          + SecuritySettings.LOG_READERS.key() + " of the nodes");
+    } else if (message.content() instanceof ClientMessage.Join
+        && !role.get().includes(Role.ADMIN)) {
+      refuse(link, message, "the certificate of the caller has the role " + role.get().label()
+          + ", which may not change the members");
     } else if (role.get() == Role.READ) {
       ReaderRequests.take(message.content(), answer -> link.send(message.withContent(answer)),
           allowed -> deliver(link, message.withContent(allowed), node));
@@ -45,6 +48,10 @@ public final class ClientRoles implements AutoCloseable {
       deliver(link, message, node);
     }
     return true;
+  }
+
+  private static void refuse(ClientLink link, ClientMessage request, String why) {
+    request.refusal(why).map(request::withContent).ifPresent(link::send);
   }
 
   private void deliver(ClientLink link, ClientMessage message, ClientReceiver node) {

@@ -102,7 +102,7 @@ class DeterminismTest {
     Path answer = Files.createTempFile(directory, "hashes", "");
     Process other = new ProcessBuilder(
         java(home).toString(), "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2",
-        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dseed=" + System.getProperty("seed", ""),
+        "-XX:+UseSerialGC", "-Dseed=" + System.getProperty("seed", ""),
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
         "-cp", System.getProperty("java.class.path"), DeterminismTest.class.getName(),

@@ -3,6 +3,7 @@ package io.synod.integration.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
@@ -93,7 +94,7 @@ class FlippedBitsTest {
   }
 
   private Manifest snapshot() throws IOException {
-    WorkingDirectory.Staged staged = work.stage().finish();
+    WorkingDirectory.Staged staged = work.stage(Feature.HIGHEST_LEVEL).finish();
     pool.add(staged.manifest(), file -> staged.directory().resolve(file.name()));
     return staged.manifest();
   }
@@ -187,7 +188,7 @@ class FlippedBitsTest {
     snapshot();
     byte[] earlier = Files.readAllBytes(newest("staging", "MANIFEST"));
     restock("nut");
-    Path staged = work.stage().finish().directory();
+    Path staged = work.stage(Feature.HIGHEST_LEVEL).finish().directory();
     if (cutOff) {
       Files.write(newest("staging", "MANIFEST"), earlier);
     } else {

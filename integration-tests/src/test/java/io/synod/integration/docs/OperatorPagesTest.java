@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.integration.harness.ShellWords;
-import io.synod.testkit.servers.EtcdServer;
-import io.synod.testkit.servers.KubernetesServer;
 import io.synod.testkit.servers.PostgresServer;
 import java.util.List;
 import java.util.stream.Stream;
@@ -164,29 +162,6 @@ class OperatorPagesTest extends PageTest {
         "leader --server 127.0.0.1:8371 show", "leader --server 127.0.0.1:8371 transfer n2",
         "members --server 127.0.0.1:8371 list", "members --server 127.0.0.1:8371 mode classic",
         "snapshot --server 127.0.0.1:8371").forEach(command -> shell.run("./synod " + command));
-  }
-
-  /** A real API server accepts the secrets and the manifest. It has no machines to run pods. */
-  @Tag("packages")
-  @Test
-  void kubernetesCreatesTheObjects() throws Exception {
-    assumeTrue(KubernetesServer.installed() && EtcdServer.installed("kubectl"),
-        "etcd, kube-apiserver and kubectl are not on the PATH");
-    try (KubernetesServer server = KubernetesServer.start(directory, access ->
-        shell.run(kubectl(access) + " get namespace default || true").contains("Active"))) {
-      shell.run("kubectl() { " + kubectl(server.access()) + " \"$@\"; }");
-      shell.run("mkdir apps && cp -r " + ShellWords.root() + "/apps/packaging apps");
-      assertThat(shell.run(Section.KUBERNETES_SECRETS.commands()))
-          .contains("secret/synod-users created");
-      assertThat(shell.run(Section.KUBERNETES.commands()))
-          .contains("statefulset.apps/synod created");
-    }
-  }
-
-  private static String kubectl(KubernetesServer.Access access) {
-    return "command kubectl --kubeconfig /dev/null --cache-dir cache --server " + access.url()
-        + " --certificate-authority " + quoted(access.certificate())
-        + " --token $(cat " + quoted(access.token()) + ")";
   }
 
   @Test

@@ -72,7 +72,13 @@ class AlertRulesTest {
       expectBeside(well, well, true, "SynodClusterDown");
       FAULTS.forEach((alert, fault) -> expect(well, fault, ".*", alert));
 
-      cluster.kill((leader + 1) % 3, (leader + 2) % 3);
+      expect(well, Map.of("synod_disk_free_bytes", GIB * 3 / 4 + "+0",
+          "synod_disk_reserve_bytes", (48 << 20) + "+0"), ".*");
+      cluster.kill((leader + 1) % 3);
+      String two = await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.metrics(leader),
+          page -> page.matches("(?s).*(members_silent|hosts.state=.down..) 1.0.*"));
+      expect(two, Map.of(), "SynodMemberMissing", "SynodMemberMissing");
+      cluster.kill((leader + 2) % 3);
       String alone = await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.metrics(leader),
           page -> page.contains("synod_problem 1.0"));
       expect(alone, Map.of(), withoutQuorum.replace(' ', '|'), withoutQuorum.split(" "));
@@ -123,8 +129,8 @@ class AlertRulesTest {
   private void expectNoEmptyPanel(String page) throws IOException {
     JsonNode panels = new ObjectMapper().readTree(
         Path.of(Examples.root() + "/apps/packaging/grafana-dashboard.json").toFile()).get("panels");
-    cases.add(Map.of("interval", "15s", "input_series", allSeries(page, Map.of()).toList(),
-        "promql_expr_test", panels.valueStream().map(panel -> Map.of("eval_time", "5m",
+    cases.add(Map.of("interval", "1m", "input_series", allSeries(page, Map.of()).toList(),
+        "promql_expr_test", panels.valueStream().map(panel -> Map.of("eval_time", "10m30s",
             "expr", "absent((" + String.join(") or (", panel.findValuesAsText("expr"))
                 .replace("$node", ".*") + "))", "exp_samples", List.of())).toList()));
   }

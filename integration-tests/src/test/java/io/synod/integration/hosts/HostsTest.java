@@ -140,12 +140,12 @@ class HostsTest {
         hosts.create(Collections.nCopies(8, "multi-paxos").toArray(String[]::new));
     groups.subList(1, 8).forEach(group -> hosts.replica(group).submit(new byte[0]));
     Overview overview = hosts.until(all -> all.groups().stream()
-        .filter(group -> group.problems().toString().matches(".*(is broken|is stuck).*"))
+        .filter(group -> group.problems().toString().matches(".*(is broken|is in apply).*"))
         .count() == 7);
     hosts.assertCountTo(1, List.of("g0"));
     released.complete(null);
     assertThat(overview.groups().get(1).problems().toString()).contains("the counter is broken");
-    assertThat(overview.groups().get(2).problems().toString()).contains("stuck");
+    assertThat(overview.groups().get(2).problems().toString()).contains("state machine");
   }
 
   @Test

@@ -97,7 +97,7 @@ class TortureTest {
 
   @Tag("faults")
   @Test
-  void aUsersStateMachineWithoutDisksHasNoFinding() throws Exception {
+  void aUsersSlowStateMachineWithoutDisksHasNoFinding() throws Exception {
     Result result = torture(PATIENT + "--variant diskless --faults kill,partition --machine",
         TestedTickets.class.getName());
 

@@ -122,6 +122,10 @@ public final class HostMetrics implements NodeObserver {
         now -> now.nodes().anyMatch(node -> node.snapshotProblem().isPresent()) ? 1 : 0);
     gauge("synod.commands.waiting", "commands submitted here that have no outcome yet",
         now -> now.nodes().mapToLong(NodeStatus::pendingCommands).sum());
+    gauge("synod.machine.lag.seconds", NodeMetrics.MACHINE_LAG,
+        now -> now.nodes().mapToDouble(NodeMetrics::lagSeconds).max().orElse(0));
+    gauge("synod.machine.backlog.bytes", NodeMetrics.MACHINE_BACKLOG,
+        now -> now.nodes().mapToLong(node -> node.backlog().bytes()).sum());
   }
 
   private void gauge(String name, String meaning, Function<HostReading, Number> value,

@@ -36,6 +36,8 @@ import java.util.function.ToDoubleFunction;
 public final class NodeMetrics implements NodeObserver {
   static final String DIVERGENCE =
       "1 if results of replicas differ, 2 if states do, 3 if a majority has another state";
+  static final String MACHINE_LAG = "how long the oldest call has waited for the state machine";
+  static final String MACHINE_BACKLOG = "decided commands that wait for the state machine";
   private static final long TIMEOUT_MILLIS = 100;
   private static final String STAGE = "stage";
   private static final String PEER = "peer";
@@ -119,8 +121,12 @@ public final class NodeMetrics implements NodeObserver {
         s -> s.node().snapshot().number());
     gauge("synod.commands.waiting", "commands submitted here that have no outcome yet",
         s -> s.node().pendingCommands());
+    gauge("synod.machine.lag.seconds", MACHINE_LAG, s -> lagSeconds(s.node()));
+    gauge("synod.machine.backlog.bytes", MACHINE_BACKLOG, s -> s.node().backlog().bytes());
     gauge("synod.members", "members of the active configuration",
         s -> s.node().configuration().members().size());
+    gauge("synod.members.silent", "members that should report to this node, and do not",
+        ReplicaReading::silentMembers);
     gauge("synod.era", "number of the active configuration", s -> s.node().era().number());
     NodeResources resources = started.resources();
     HealthGauges.register(
@@ -147,6 +153,10 @@ public final class NodeMetrics implements NodeObserver {
   private Optional<ReplicaReading> recent() {
     refresh.ifOld();
     return Optional.ofNullable(state);
+  }
+
+  static double lagSeconds(NodeStatus status) {
+    return status.backlog().lag().toNanos() / 1e9;
   }
 
   private static double bit(boolean yes) {

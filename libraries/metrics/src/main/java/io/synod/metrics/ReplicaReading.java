@@ -20,6 +20,11 @@ record ReplicaReading(NodeStatus node, MembershipStatus members, Optional<OpenWo
             work -> status.thenCombine(members, (own, all) -> new ReplicaReading(own, all, work)));
   }
 
+  long silentMembers() {
+    return members.memberStatuses().stream().filter(member -> !member.isHeard()
+        && !member.reserve() && node.configuration().member(member.id()).isPresent()).count();
+  }
+
   /** How many instances these members are behind at most; empty if none has reported lately. */
   OptionalDouble lag(Predicate<NodeId> which) {
     return members.memberStatuses().stream()

@@ -2,6 +2,7 @@ package io.synod.runtime;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Setting;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** What the optional artifact {@code synod-admin} adds to the builders. */
 public interface AdminLibrary {
@@ -35,5 +37,6 @@ public interface AdminLibrary {
   List<Setting<?>> settings();
 
   /** The port that this configuration asks for, unless the program opens it itself. */
-  Optional<Port> portOf(NodeConfig config) throws InvalidConfigurationException;
+  Optional<Port> portOf(NodeConfig config, Supplier<Health> application)
+      throws InvalidConfigurationException;
 }

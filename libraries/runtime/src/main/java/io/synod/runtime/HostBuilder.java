@@ -5,6 +5,7 @@ import com.google.inject.Module;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Plugin;
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 
@@ -64,6 +66,12 @@ public final class HostBuilder {
   /** As {@link NodeBuilder#settings}. */
   public HostBuilder settings(List<Setting<?>> more) {
     keys.settings(more);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#applicationHealth}. */
+  public HostBuilder applicationHealth(Supplier<Health> health) {
+    keys.applicationHealth(health);
     return this;
   }
 
@@ -160,8 +168,13 @@ public final class HostBuilder {
    * @throws TransportException when the address is in use or cannot be bound
    */
   public Host start() throws InvalidConfigurationException, StorageException, TransportException {
+    return StartFailures.explained(this::startHost);
+  }
+
+  private Host startHost()
+      throws InvalidConfigurationException, StorageException, TransportException {
     HostInputs inputs = inputs("start()");
-    Optional<AdminLibrary.Port> admin = InstalledAdmin.portOf(inputs.assembly().config());
+    Optional<AdminLibrary.Port> admin = keys.adminPort(inputs.assembly().config());
     Host host = HostProcess.start(
         admin.map(port -> inputs.observedBy(port.observersOfHost()).labelled(port.labels()))
             .orElse(inputs));

@@ -1,11 +1,13 @@
 package io.synod.runtime;
 
+import io.synod.api.node.Health;
 import io.synod.api.plugin.Setting;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds the {@link AdminLibrary} by its name, which also works in a fat jar. */
 final class InstalledAdmin {
@@ -34,8 +36,8 @@ final class InstalledAdmin {
     return all;
   }
 
-  static Optional<AdminLibrary.Port> portOf(NodeConfig config)
+  static Optional<AdminLibrary.Port> portOf(NodeConfig config, Supplier<Health> application)
       throws InvalidConfigurationException {
-    return LIBRARY.isPresent() ? LIBRARY.get().portOf(config) : Optional.empty();
+    return LIBRARY.isPresent() ? LIBRARY.get().portOf(config, application) : Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import com.google.inject.ProvisionException;
 import com.google.inject.Scopes;
 import io.synod.api.abd.AbdNode;
 import io.synod.api.memory.MemoryNode;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Plugin;
@@ -16,6 +17,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
+import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.ApplicationTls;
 import io.synod.runtime.config.ConfigurationInputs;
@@ -38,7 +40,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 
@@ -55,7 +59,9 @@ public final class NodeBuilder {
   private Optional<Executor> executor = Optional.empty();
   private final List<NodeObserver> observers = new ArrayList<>();
   private ApplicationTls tls = new ApplicationTls(Optional.empty());
+  private Supplier<Health> application = () -> Health.GOOD;
   private StateMachine machine;
+  private Optional<Callable<? extends StateMachine>> imported = Optional.empty();
 
   NodeBuilder() {}
 
@@ -68,7 +74,9 @@ public final class NodeBuilder {
     resolved = other.resolved;
     executor = other.executor;
     observers.addAll(other.observers);
+    application = other.application;
     machine = other.machine;
+    imported = other.imported;
   }
 
   /**
@@ -102,11 +110,34 @@ public final class NodeBuilder {
   }
 
   /**
-   * The state machine to replicate; required by {@link #start}. From then on only the node's loop
+   * The state machine to replicate; required by {@link #start}. From then on only the node
    * may use it.
    */
   public NodeBuilder stateMachine(StateMachine replicated) {
     machine = Objects.requireNonNull(replicated, "stateMachine");
+    return this;
+  }
+
+  /**
+   * Founds the cluster with existing data. If this node would bootstrap a cluster, {@link #start}
+   * first calls {@code filled} on the same thread, and stores the snapshot of the result durably as
+   * the cluster's first one. The node's own state machine restores it. The other members start
+   * empty, are added, and copy it.
+   *
+   * <p>Nothing is called or written if the data directory is not empty, if {@code synod.bootstrap}
+   * is false, or if {@code synod.members} does not name this node. So every node may make this call
+   * at every start. An import that fails leaves nothing. One that is killed leaves files, which the
+   * next start refuses and names.
+   *
+   * <p>{@code start} refuses to import unless this node is the only one in {@code synod.members},
+   * and keeps its log on disk. It also refuses if members of an existing cluster call this node.
+   *
+   * @param filled creates another state machine than that of the node, of the same kind, which has
+   *     the data. A {@link io.synod.api.replication.DiskStateMachine} is opened in an empty
+   *     directory, where it can load the data, and is closed after the snapshot
+   */
+  public NodeBuilder importState(Callable<? extends StateMachine> filled) {
+    imported = Optional.of(filled);
     return this;
   }
 
@@ -208,16 +239,45 @@ public final class NodeBuilder {
   }
 
   /**
+   * Adds the health of the application to {@code /ready}, the status and the metrics of the admin
+   * port, so that a process is not ready before its application is. The node itself ignores it.
+   *
+   * @param health asked on any thread, already during {@link #start}; must not block. If it throws,
+   *     the process is not ready
+   */
+  public NodeBuilder applicationHealth(Supplier<Health> health) {
+    Objects.requireNonNull(health, "health");
+    application = () -> {
+      try {
+        return Objects.requireNonNull(health.get(), "the result is null");
+      } catch (RuntimeException e) {
+        return Health.failing(UserCode.threw("applicationHealth()", e));
+      }
+    };
+    return this;
+  }
+
+  Optional<AdminLibrary.Port> adminPort(NodeConfig config) throws InvalidConfigurationException {
+    return InstalledAdmin.portOf(config, application);
+  }
+
+  /**
    * Starts the node. Blocks until the node has replayed its journal and listens for connections. It
    * may not know a leader at that time: commands then wait, or are rejected as unavailable. With
    * {@code synod-admin} and {@code synod.admin.listen}, it has an admin port until it is closed.
    *
    * @throws InvalidConfigurationException with every error found
-   * @throws StorageException when the store cannot be opened or read
+   * @throws StorageException when the store cannot be opened or read, also because the calling
+   *     thread is interrupted, which it stays
    * @throws TransportException when the address is in use or cannot be bound
    */
   public Node start() throws InvalidConfigurationException, StorageException, TransportException {
     Objects.requireNonNull(machine, "call stateMachine(…) before start()");
+    return StartFailures.explained(this::startNode);
+  }
+
+  private Node startNode()
+      throws InvalidConfigurationException, StorageException, TransportException {
     NodeAssembly assembly = startable();
     NodeConfig config = assembly.config();
     if (config.variant().keepsRegisters()) {
@@ -229,14 +289,14 @@ public final class NodeBuilder {
     if (skip.isPresent()) {
       throw new InvalidConfigurationException(List.of(skip.get()));
     }
-    Optional<AdminLibrary.Port> admin = InstalledAdmin.portOf(config);
+    Optional<AdminLibrary.Port> admin = adminPort(config);
     List<NodeObserver> all = new ArrayList<>(observers);
     admin.ifPresent(port -> all.addAll(port.observersOfNode()));
-    Node node = NodeStarter.start(assembly, machine, executor, all);
-    if (admin.isPresent()) {
-      admin.get().serve(node);
-    }
-    return node;
+    return NodeStarter.start(assembly, machine, imported, executor, all, node -> {
+      if (admin.isPresent()) {
+        admin.get().serve(node);
+      }
+    });
   }
 
   /**
@@ -249,6 +309,11 @@ public final class NodeBuilder {
    * @throws TransportException when the address is in use or cannot be bound
    */
   public AbdNode startRegisters()
+      throws InvalidConfigurationException, StorageException, TransportException {
+    return StartFailures.explained(this::startAbd);
+  }
+
+  private AbdNode startAbd()
       throws InvalidConfigurationException, StorageException, TransportException {
     NodeAssembly assembly = startable();
     NodeConfig config = assembly.config();

@@ -210,14 +210,14 @@ class ClientsTest {
   }
 
   @Test
-  void pingsAfterAGreetingAreAnsweredWhileTheLoopHangs() throws Exception {
+  void theAnswerToAPingNamesAStateMachineThatHangs() throws Exception {
     node.submit(commands("hold").get(0));
     machine.holding.await();
     await().until(() -> {
       link.send(new ClientMessage.Ping(ClientMessage.Ping.GREETING));
-      return !heard.isEmpty();
+      return next() instanceof ClientMessage.Stalled stalled
+          && stalled.reason().contains("state machine");
     });
-    assertThat(next()).isEqualTo(new ClientMessage.Stalled("the node is busy with other work"));
   }
 
   @Test

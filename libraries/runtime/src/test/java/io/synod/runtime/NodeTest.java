@@ -37,7 +37,7 @@ class NodeTest {
   }
 
   @Test
-  void commandsRunOnTheLoopAndCallbacksOnOtherThreads() throws Exception {
+  void commandsAndCallbacksHaveThreadsOfTheirOwn() throws Exception {
     Node node = start(builder());
     List<Thread> completedBy = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -45,9 +45,9 @@ class NodeTest {
           .toCompletableFuture().get();
     }
 
-    assertThat(machine.appliedBy.getName()).isEqualTo("synod-n1");
+    assertThat(machine.appliedBy.getName()).isEqualTo("synod-n1-machine");
     assertThat(completedBy).extracting(Thread::getName)
-        .doesNotContain("synod-n1").contains("synod-n1-callbacks");
+        .doesNotContain("synod-n1", "synod-n1-machine").contains("synod-n1-callbacks");
     assertThat(read(node)).isEqualTo(20);
   }
 
@@ -141,19 +141,20 @@ class NodeTest {
   @Test
   void tooManyOrTooLargeCommandsAreRefusedAtOnce() throws Exception {
     Node node = start(builder()
-        .set("synod.loop.queue-bytes", "64K").set("synod.replication.max-command", "16K"));
+        .set("synod.replication.max-waiting-bytes", "1M")
+        .set("synod.replication.max-command", "300K"));
     awaitLeader(node);
-    assertThat(((Outcome.Rejected) node.submit(new byte[16_385]).toCompletableFuture().get())
+    assertThat(((Outcome.Rejected) node.submit(new byte[307_201]).toCompletableFuture().get())
         .reason()).isEqualTo(Outcome.Rejected.Reason.TOO_LARGE);
     submit(node, "hold");
     machine.holding.await();
 
     List<CompletableFuture<Outcome>> stages = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      stages.add(node.submit(new byte[16_000]).toCompletableFuture());
+      stages.add(node.submit(new byte[300_000]).toCompletableFuture());
     }
-    assertThat(stages.get(3)).isCompletedWithValueMatching(outcome ->
-        ((Outcome.Rejected) outcome).reason() == Outcome.Rejected.Reason.OVERLOADED);
+    assertThat(stages.get(3).get()).isInstanceOfSatisfying(Outcome.Rejected.class,
+        rejected -> assertThat(rejected.reason()).isEqualTo(Outcome.Rejected.Reason.OVERLOADED));
     assertThat(stages.get(0)).isNotDone();
     machine.release.countDown();
     assertThat(stages.get(0).get()).isInstanceOf(Outcome.Applied.class);

@@ -157,7 +157,7 @@ class RebuildTest {
   }
 
   @Test
-  void aWrongStateReachesNoNewMemberNoRebuildAndNoBackupAlsoAfterARestart() throws Exception {
+  void theStateOfAMinorityReachesNoNewMemberAlsoAfterARestart() throws Exception {
     String wrong = spoilLeader();
 
     start("n4");
@@ -166,13 +166,27 @@ class RebuildTest {
         .isInstanceOf(ChangeOutcome.Active.class);
     await().atMost(LIMIT).until(() -> machines.get("n4").count.get() >= 2);
     assertThat(machines.get("n4").count).hasValue(2);
-    assertThatThrownBy(() -> get(nodes.get("n4").rebuildFrom(NodeId.of(wrong))))
-        .hasMessageContaining("differs from that of a majority");
 
     nodes.get(wrong).close();
     start(wrong);
     assertThat(status(wrong).divergence()).isEqualTo(Divergence.OWN_STATE);
     assertThatThrownBy(() -> get(nodes.get(wrong).backup())).hasMessageContaining("--force");
+  }
+
+  @Test
+  void theMajorityCanBeRebuiltFromTheMinorityWhileItServes() throws Exception {
+    String right = spoilLeader();
+    assertThat(status(right).warning()).get().asString().contains("a majority can be wrong");
+
+    for (String name : nodes.keySet().stream().filter(name -> !name.equals(right)).toList()) {
+      get(nodes.get(name).rebuildFrom(NodeId.of(right)));
+      assertThat(get(nodes.get(name).submit(new byte[0]))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    await().atMost(LIMIT).until(() -> nodes.keySet().stream()
+        .allMatch(name -> status(name).health().equals(Health.GOOD)));
+    await().atMost(LIMIT).until(
+        () -> machines.values().stream().allMatch(machine -> machine.count.get() == 104));
   }
 
   @Test

@@ -202,6 +202,7 @@ class UserCodeTest {
   void anErrorInNextDeadlineMillisDoesNotStopTheNode() throws Exception {
     Node node = start();
     deadlinesFail = true;
+    assertApplies(node);
     writing.await();
     assertApplies(node);
   }

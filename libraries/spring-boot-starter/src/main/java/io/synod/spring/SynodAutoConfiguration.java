@@ -80,8 +80,8 @@ public class SynodAutoConfiguration {
   Node synodNode(
       StateMachine machine, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others) throws Exception {
-    NodeBuilder builder = Synod.node().stateMachine(machine);
+      TestContexts others, ApplicationStart start) throws Exception {
+    NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(start);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
@@ -95,12 +95,17 @@ public class SynodAutoConfiguration {
   Host synodHost(
       GroupMachines machines, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others) throws Exception {
-    HostBuilder builder = Synod.host().machines(machines::create);
+      TestContexts others, ApplicationStart start) throws Exception {
+    HostBuilder builder = Synod.host().machines(machines::create).applicationHealth(start);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
     return builder.start();
+  }
+
+  @Bean
+  static ApplicationStart synodApplicationStart(ConfigurableApplicationContext application) {
+    return new ApplicationStart(application);
   }
 
   @Bean

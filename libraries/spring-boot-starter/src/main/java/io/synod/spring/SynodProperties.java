@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -34,6 +35,8 @@ final class SynodProperties {
   private static final Set<String> STORED =
       Set.of("synod.node", "synod.cluster", "synod.data", "synod.master.key");
 
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\{(env|sys):([\\w.]+)}");
+
   private SynodProperties() {}
 
   /**
@@ -43,6 +46,7 @@ final class SynodProperties {
   static Map<String, String> of(
       Environment environment, Map<String, Setting<?>> settings, Consumer<String> warnings) {
     Map<String, String> values = bound(environment, settings.keySet());
+    values.keySet().forEach(key -> misreadReference(environment, key).ifPresent(warnings));
     values.replaceAll((key, value) -> {
       boolean text = !settings.containsKey(key) || settings.get(key).type() == String.class;
       Optional<RetypedValue> retyped =
@@ -56,6 +60,14 @@ final class SynodProperties {
       return retyped.map(RetypedValue::written).orElse(value);
     });
     return values;
+  }
+
+  /** To Spring, the name after the colon is a default. A store may depend on that reading. */
+  private static Optional<String> misreadReference(Environment environment, String key) {
+    return property(environment, key).map(given -> REFERENCE.matcher("" + given.getValue()))
+        .filter(found -> found.find() && !environment.containsProperty(found.group(1)))
+        .map(found -> key + ": Spring reads " + found.group() + " as the word '" + found.group(2)
+            + "'. For the value of that variable, write ${" + found.group(2) + "}");
   }
 
   private static Optional<ConfigurationProperty> property(Environment environment, String key) {

@@ -1,6 +1,7 @@
 package io.synod.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,14 +17,19 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 @Tag("slow")
@@ -85,6 +91,28 @@ class AdminPortInSpringTest {
   private static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
+    }
+  }
+
+  @ParameterizedTest(name = "host: {0}")
+  @ValueSource(booleans = {false, true})
+  void theProcessIsNotReadyBeforeItsApplicationHasStarted(boolean isHost, @TempDir Path data)
+      throws Exception {
+    String address = "127.0.0.1:" + freePort();
+    Callable<String> ready = () -> HttpClient.newHttpClient().send(
+        HttpRequest.newBuilder(URI.create("http://" + address + "/ready")).build(),
+        HttpResponse.BodyHandlers.ofString()).body();
+    ApplicationListener<ApplicationEvent> beforeRunners = event -> {
+      if (event instanceof ApplicationStartedEvent) {
+        await().until(ready, answer -> answer.contains("the application is still starting"));
+      }
+    };
+    try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
+        isHost ? HostInSpringTest.WithMachines.class : SynodAutoConfigurationTest.Application.class)
+        .web(WebApplicationType.NONE).listeners(beforeRunners)
+        .properties("spring.config.name=none", "synod.node=n1", "synod.members=n1@127.0.0.1:1",
+            "synod.transport=local", "synod.data=" + data, "synod.admin.listen=" + address).run()) {
+      await().until(ready, answer -> application.isRunning() && answer.contains("true"));
     }
   }
 

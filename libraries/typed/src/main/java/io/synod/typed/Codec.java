@@ -7,6 +7,7 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.util.DefaultClassResolver;
 import io.synod.api.format.Feature;
+import io.synod.api.message.KnownError;
 import io.synod.typed.commit.Extensions;
 import io.synod.typed.commit.Transactions;
 import java.lang.reflect.ParameterizedType;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Encodes the registered records of one application. The first two bytes of a command, query or
@@ -34,13 +36,13 @@ import java.util.Optional;
  * it refuses them until the version is active.
  */
 final class Codec {
-  static final String MALFORMED = "the bytes are no ";
-
   private static final int VERSION_BYTES = 2;
   private static final int FEW_BYTES = 512;
   private static final int MAX_REQUEST_DEPTH = 100;
   /** A state and a result contain what commands contained, inside other records. */
   static final int MAX_DEPTH = 150;
+  /** The state is inside of a {@link ReplicatedState}. */
+  static final int DEPTH_OF_STATE = 2;
   /** Kryo registers its own serializers below this number; they are removed. */
   private static final int FIRST_SCALAR = 10;
   private static final int ANNOUNCEMENT = 50;
@@ -57,20 +59,34 @@ final class Codec {
   /** Followed by a reason, so earlier releases read it like the one before. */
   private static final byte HELD_BACK = 3;
 
-  private final Kryo kryo = new Kryo(new NumbersOnly(), null) {
+  private final Kryo kryo;
+  private final Map<Class<?>, ValueCodec> results = new HashMap<>();
+  private final ValueCodecs values;
+  /** Copying a few bytes is cheaper than a new decoder, and than pointing one at other bytes. */
+  private final Decoder ofFewBytes;
+  /** Kept for its buffer. */
+  private final Encoder encoder;
+  private final ComparedEncoder compared;
+
+  /** The Kryo of every encoder and decoder. */
+  static final class OfApplication extends Kryo {
+    private final AccessOrders accessOrders;
+
+    private OfApplication(AccessOrders accessOrders) {
+      super(new NumbersOnly(), null);
+      this.accessOrders = accessOrders;
+    }
+
+    AccessOrders accessOrders() {
+      return accessOrders;
+    }
+
     @Override
     @SuppressWarnings("rawtypes") // as declared by Kryo
     protected String unregisteredClassMessage(Class type) {
       return ValueCodecs.withoutNumber(type);
     }
-  };
-  private final Map<Class<?>, ValueCodec> results = new HashMap<>();
-  private final ValueCodecs values;
-  /** Copying a few bytes is cheaper than a new decoder, and than pointing one at other bytes. */
-  private final Decoder ofFewBytes = new Decoder(kryo, new byte[FEW_BYTES]);
-  /** Kept for its buffer. */
-  private final Encoder encoder = new Encoder(kryo);
-  private final Encoder compared = new ComparedEncoder(kryo);
+  }
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -91,6 +107,10 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
+    kryo = new OfApplication(types.accessOrders());
+    ofFewBytes = new Decoder(kryo, new byte[FEW_BYTES]);
+    encoder = new Encoder(kryo);
+    compared = new ComparedEncoder(kryo);
     values = new ValueCodecs(types);
     kryo.setReferences(false);
     for (int number = 0; number < FIRST_SCALAR; number++) {
@@ -143,6 +163,12 @@ final class Codec {
   /** The same for a part that lies inside of so many records. */
   Kryo forState(int depth) {
     kryo.setMaxDepth(MAX_DEPTH - depth);
+    return kryo;
+  }
+
+  /** A snapshot limits the depth of its outline, and that of each value in it. */
+  Kryo forRestore() {
+    kryo.setMaxDepth(2 * MAX_DEPTH);
     return kryo;
   }
 
@@ -206,6 +232,14 @@ final class Codec {
   byte[] encodeEvent(Object event, int active, Repertoire allowed) {
     kryo.setMaxDepth(MAX_REQUEST_DEPTH);
     return encode(event, forOutcome(active, allowed));
+  }
+
+  /**
+   * Repeats the last result or event with all sets and maps in a fixed order. Empty if it had none
+   * in another order.
+   */
+  Optional<byte[]> withoutOrders(Supplier<byte[]> encoding) {
+    return compared.withoutOrders(encoding);
   }
 
   /** Below the full repertoire, results and events must have the bytes of earlier releases. */
@@ -315,7 +349,7 @@ final class Codec {
 
   private static IllegalArgumentException malformed(
       Class<?> family, int version, RuntimeException cause) {
-    return new IllegalArgumentException(MALFORMED + family.getSimpleName()
+    return new IllegalArgumentException(KnownError.UNDECODABLE.words() + family.getSimpleName()
         + " of version " + version + " of the application", cause);
   }
 

@@ -12,9 +12,9 @@ import java.util.List;
 @FunctionalInterface
 public interface Command<S, R> {
   /**
-   * Changes the state and returns the result. Every replica calls this once, on the event loop of
-   * its node, so it must return quickly. What it does may depend only on the state, the fields of
-   * the command and the context: not on a clock, random numbers or the order of a hash map.
+   * Changes the state and returns the result. Every replica calls this once, on the thread of its
+   * state machine. What it does may depend only on the state, the fields of the command and the
+   * context: not on a clock, random numbers or the order of a hash map.
    *
    * @throws CommandRejectedException to reject the command; the state must be unchanged. Every
    *     other exception stops the replica

@@ -3,8 +3,12 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Writes results and events, whose bytes replicas compare. So they show neither the order of a hash
@@ -12,6 +16,8 @@ import java.util.TreeSet;
  */
 final class ComparedEncoder extends Encoder {
   private final Wrappers wrappers = new Wrappers();
+  private boolean showsOrder;
+  private boolean sortsAll;
 
   ComparedEncoder(Kryo kryo) {
     super(kryo);
@@ -19,7 +25,29 @@ final class ComparedEncoder extends Encoder {
 
   @Override
   boolean sorts(Object container) {
-    return wrappers.hasNoOrder(container);
+    Wrappers.Order order = wrappers.orderOf(container);
+    if (order == Wrappers.Order.NONE) {
+      return true;
+    }
+    int size = container instanceof Map<?, ?> map ? map.size()
+        : container instanceof Set<?> set ? set.size() : 0;
+    boolean hasOwnOrder = size > 1 && order == Wrappers.Order.OWN;
+    showsOrder |= hasOwnOrder;
+    return hasOwnOrder && sortsAll;
+  }
+
+  /** As {@link Codec#withoutOrders}. */
+  Optional<byte[]> withoutOrders(Supplier<byte[]> encoding) {
+    if (!showsOrder) {
+      return Optional.empty();
+    }
+    sortsAll = true;
+    try {
+      return Optional.of(encoding.get());
+    } finally {
+      sortsAll = false;
+      showsOrder = false;
+    }
   }
 
   @Override

@@ -8,10 +8,13 @@ import io.synod.api.heap.HeapShortException;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.ContentHash;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Turns equal states into the same bytes. For that it builds the state a second time, except for
@@ -44,10 +48,10 @@ final class ComparedState {
     return log != null && Feature.COMPARABLE_BYTES.isIn(log.logFormat());
   }
 
-  static LogicalState of(
-      Types<?> types, ReplicatedState state, StateMachine.Context log, Supplier<HeapUse> heap) {
+  static LogicalState of(Types<?> types, ReplicatedState state, Lineage lineage,
+      StateMachine.Context log, Supplier<HeapUse> heap) {
     boolean hashed = isHashed(log);
-    View view = view(types, state, heap);
+    View view = view(types, state, lineage, heap);
     return new LogicalState(
         types.version() + " (typed " + (hashed ? HASHED_FORM : CanonicalEncoder.FORM) + ")",
         stream -> {
@@ -65,6 +69,9 @@ final class ComparedState {
       Optional<Encoder> written = attempt.apply(claim);
       if (written.isPresent()) {
         stream.write(written.get().getBuffer(), 0, written.get().position());
+        if (stream instanceof ContentHash.Parts parts && written.get() instanceof Hashing out) {
+          out.parts.forEach(parts::add);
+        }
       }
       return written.isPresent();
     }
@@ -89,9 +96,9 @@ final class ComparedState {
     claim.add(view.bytesOfCopy());
     return types.use(codec -> {
       Kryo kryo = codec.forState();
-      Object copy = SnapshotFormat.read(new Filling(kryo, view.draft(), standIns, claim));
+      Object copy = SnapshotFormat.readBody(new Filling(kryo, view.draft(), standIns, claim));
       standIns.ifPresent(StandIns::open);
-      Encoder out = hashed ? new Hashing(kryo, claim) : new Sorting(kryo, claim);
+      Encoder out = hashed ? new Hashing(kryo, claim, view.lineage()) : new Sorting(kryo, claim);
       out.object(copy);
       return out;
     });
@@ -102,16 +109,17 @@ final class ComparedState {
   }
 
   /** {@code bytesOfCopy} does not count the postponed collections. */
-  private record View(Draft draft, long bytesOfCopy) {}
+  private record View(Draft draft, Lineage lineage, long bytesOfCopy) {}
 
   /** Unlike in a snapshot, a collection that is a view of another one counts by its content. */
-  private static View view(Types<?> types, ReplicatedState state, Supplier<HeapUse> heap) {
+  private static View view(
+      Types<?> types, ReplicatedState state, Lineage lineage, Supplier<HeapUse> heap) {
     try (HeapClaim claim = new HeapClaim(heap)) {
       return types.use(codec -> {
         Measuring out = new Measuring(codec.forState(), state.version(), claim);
-        byte[] outline = SnapshotFormat.write(out, state, Optional.empty());
-        return new View(
-            new Draft(state.version(), outline, out.gaps()), out.bytesOfCopy + outline.length);
+        SnapshotFormat.writeBody(out.with(SnapshotEncoder.Orders.MARKED), state, Optional.empty());
+        Draft draft = out.draft();
+        return new View(draft, lineage, out.bytesOfCopy + draft.outline().size());
       });
     }
   }
@@ -206,25 +214,26 @@ final class ComparedState {
 
   /** Reads an outline, and gives the postponed values to their collections, or to stand-ins. */
   private static final class Filling extends SnapshotDecoder {
-    private final Map<Integer, Postponed> postponed;
+    private final Gaps.Cursor gaps;
     private final Optional<StandIns> standIns;
     private final HeapClaim claim;
 
     Filling(Kryo kryo, Draft draft, Optional<StandIns> standIns, HeapClaim claim) {
-      super(kryo, draft.outline());
-      this.postponed = draft.contentsByEnd();
+      super(kryo, draft.outline().read());
+      this.gaps = draft.gaps().cursor();
       this.standIns = standIns;
       this.claim = claim;
     }
 
     /** A linked list gets no stand-in, because {@link Undeclared} knows it by its class. */
     @Override
-    Object container(Supplier<Object> content) {
+    Object container(Supplier<Object> content, UnaryOperator<Object> finish) {
       Object read = content.get();
-      Postponed values = postponed.remove(position());
-      if (values == null) {
+      if (!(gaps.endingAt(total()) instanceof Draft.Content postponed)) {
         return read;
-      } else if (standIns.isPresent() && !(read instanceof LinkedList<?>)) {
+      }
+      Postponed values = postponed.values();
+      if (standIns.isPresent() && !(read instanceof LinkedList<?>)) {
         return standIns.get().of(read, values);
       }
       claim.add(values.size() * bytesOfEntry(read));
@@ -233,10 +242,34 @@ final class ComparedState {
     }
   }
 
-  /** Writes a hash for a large collection. A set then needs no sorting. */
+  /**
+   * Writes a hash for a large collection. A set then needs no sorting. Each field of the state also
+   * becomes a part, with the orders that the bytes do not show.
+   */
   private static final class Hashing extends Sorting {
-    Hashing(Kryo kryo, HeapClaim claim) {
+    private final List<ContentHash.Part> parts = new ArrayList<>();
+    private final Lineage lineage;
+    private Object ownField;
+
+    Hashing(Kryo kryo, HeapClaim claim, Lineage lineage) {
       super(kryo, claim);
+      this.lineage = lineage;
+      Wrappers wrappers = new Wrappers();
+      compareOrderOf(container -> (lineage == Lineage.EXACT || container == ownField)
+          && wrappers.hasChosenOrder(container));
+    }
+
+    @Override
+    void field(RecordField field, Object value) {
+      if (lineage == Lineage.EARLIER || kryo().getDepth() != Codec.DEPTH_OF_STATE) {
+        super.field(field, value);
+        return;
+      }
+      ownField = value;
+      int start = position();
+      super.field(field, value);
+      parts.add(new ContentHash.Part(
+          field.name(), QuickHash.of(getBuffer(), start, position()), takeOrders()));
     }
 
     @Override
@@ -246,16 +279,19 @@ final class ComparedState {
         return;
       }
       writeVarInt(entries.size(), true);
-      boolean ordered = !(entries instanceof Set<?>);
-      long hash = 0;
+      boolean comparesOrder = isOrdered();
+      long sequence = 0;
+      long sum = 0;
       int start = position();
       for (T entry : entries) {
         writer.accept(entry);
         long one = QuickHash.of(getBuffer(), start, position());
-        hash = ordered ? QuickHash.append(hash, one) : hash + one;
+        sequence = QuickHash.append(sequence, one);
+        sum += one;
         setPosition(start);
       }
-      writeLong(hash);
+      writeLong(entries instanceof Set<?> ? sum : sequence);
+      addOrder(comparesOrder ? sequence : 0);
     }
   }
 }

@@ -10,7 +10,7 @@ public interface Deadlines {
   /**
    * The earliest time after {@code timeMillis} at which something ends; empty if there is none. The
    * node then writes the time into the log, so that queries at all replicas notice the end even if
-   * no command arrives. Called up to 20 times a second on the event loop.
+   * no command arrives. Called after commands, on the state machine's thread.
    */
   OptionalLong nextDeadlineMillis(long timeMillis);
 }

@@ -4,14 +4,22 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** Reads what {@link Encoder} wrote. Allocates at most a small multiple of the input's size. */
 class Decoder extends Input {
+  private static final int PIECE_BYTES = 64 << 10;
+  private static final int LONGEST_MARK = 5;
+  private static final int GROWTH = 8;
+  private static final int FEW = 10;
+
   private final Kryo kryo;
   /** A command among the bytes is from a log of this format. */
   private int logFormat = Feature.HIGHEST_LEVEL;
@@ -31,6 +39,16 @@ class Decoder extends Input {
     super(bytes);
     this.kryo = kryo;
     this.allowed = allowed;
+  }
+
+  Decoder(Kryo kryo, InputStream stream) {
+    super(stream, PIECE_BYTES);
+    this.kryo = kryo;
+    this.allowed = Repertoire.FULL;
+  }
+
+  final Kryo kryo() {
+    return kryo;
   }
 
   /** Begins again with a copy of these bytes, which must fit into the buffer. */
@@ -100,8 +118,16 @@ class Decoder extends Input {
 
   String text() {
     int size = size();
+    if (size > capacity) {
+      return new String(bytes(size), StandardCharsets.UTF_8);
+    }
+    require(size);
     position += size;
     return new String(buffer, position - size, size, StandardCharsets.UTF_8);
+  }
+
+  Object shareable(ValueCodec codec) {
+    return codec.reader().apply(this);
   }
 
   byte[] array() {
@@ -122,6 +148,9 @@ class Decoder extends Input {
     Collection<Object> elements = (Collection<Object>) create(kind);
     ValueCodec codec = takes(Encoder.WITH_NULLS) ? element.orNull() : element;
     int count = size();
+    if (elements instanceof ArrayList<?> && count < FEW) {
+      elements = new ArrayList<>(count); // as small as a copy that a command has made
+    }
     for (int left = count; left > 0; left--) {
       Object next = codec.read(this);
       try {
@@ -168,6 +197,9 @@ class Decoder extends Input {
 
   /** Reads that mark, if it comes next in the place of a number of fields or elements. */
   final boolean takes(int mark) {
+    if (inputStream != null) {
+      optional(LONGEST_MARK); // or the buffer could move
+    }
     int before = position;
     if (allowed == Repertoire.FULL && readVarInt(true) == mark) {
       return true;
@@ -191,20 +223,31 @@ class Decoder extends Input {
   void filled(int elements, int size) {}
 
   byte[] block() {
-    return readBytes(size());
+    return bytes(size());
+  }
+
+  /** A stream may have fewer bytes than it claims, so the array grows as they arrive. */
+  private byte[] bytes(int size) {
+    if (size <= capacity) {
+      return readBytes(size);
+    }
+    byte[] first = bytes(size / GROWTH);
+    byte[] all = Arrays.copyOf(first, size);
+    readBytes(all, first.length, size - first.length);
+    return all;
   }
 
   /** Reads a number of bytes, or of elements, each of which has at least one byte. */
   int size() {
     int size = readVarInt(true);
-    if (size < 0 || size > limit - position) {
+    if (size < 0 || inputStream == null && size > limit - position) {
       throw new KryoException(size + " elements in " + (limit - position) + " bytes");
     }
     return size;
   }
 
   boolean isAtEnd() {
-    return position == limit;
+    return inputStream == null ? position == limit : end();
   }
 
   void usesExtension() {

@@ -1,77 +1,71 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
- * A state, as {@link DraftEncoder} has taken it on the loop. It shares nothing with the
+ * A state, as a {@link DraftEncoder} has taken it between two commands. It shares nothing with the
  * state that can change, so any thread may finish it.
  *
  * @param version the active version of the application
- * @param outline a snapshot of the state in which the postponed collections are empty
- * @param gaps where the whole snapshot differs from that, in order
+ * @param outline the body of a snapshot that lacks what is postponed
+ * @param gaps where the whole snapshot differs from that
+ * @param exact empty below format 4
  */
-record Draft(int version, byte[] outline, List<Gap> gaps) {
-  /** A restore reads a snapshot into one array. */
-  private static final long MAX_BYTES = Integer.MAX_VALUE - 8;
-
-  /** A number in the outline. */
-  sealed interface Gap {
-    int position();
-  }
-
-  /** The number of a shared object, which does not count the postponed objects. */
-  record Reference(int position, int number) implements Gap {}
+record Draft(int version, Chunks outline, Gaps gaps, Optional<Exact> exact) {
+  /** In formats 2 and 3: the number of a shared object, without the postponed ones before it. */
+  record Reference(int number) {}
 
   /**
-   * The size of a collection or map, in the place of its content.
+   * The content of a collection or map, whose size in the outline is 0.
    *
    * @param number of the collection itself, in the outline
    */
-  record Content(int position, int number, Postponed values) implements Gap {}
+  record Content(int number, Postponed values) {}
 
-  List<Content> contents() {
-    return gaps.stream().filter(Content.class::isInstance).map(Content.class::cast).toList();
+  /**
+   * What only format 4 has.
+   *
+   * @param shared the numbers of the objects that appear again, in order
+   * @param heapBytes an estimate for the objects of the outline
+   */
+  @SuppressWarnings("ArrayRecordComponent") // it is large, and nobody changes or compares it
+  record Exact(int[] shared, long heapBytes) {}
+
+  /** Writes the outline, and lets {@code filler} write in the place of each gap. */
+  void writeTo(Output out, Consumer<Gaps.Cursor> filler) {
+    Input in = new Input(outline.read(), Postponed.PIECE_BYTES);
+    byte[] piece = new byte[Postponed.PIECE_BYTES];
+    for (Gaps.Cursor gap = gaps.cursor(); gap.next(); ) {
+      copy(in, gap.position(), piece, out);
+      in.readVarInt(true);
+      filler.accept(gap);
+    }
+    copy(in, outline.size(), piece, out);
   }
 
-  /** A new map by the position after each empty collection, whose last byte is its size. */
-  Map<Integer, Postponed> contentsByEnd() {
-    Map<Integer, Postponed> all = new TreeMap<>();
-    contents().forEach(content -> all.put(content.position() + 1, content.values()));
-    return all;
+  private static void copy(Input in, long end, byte[] piece, Output out) {
+    while (in.total() < end) {
+      int length = (int) Math.min(piece.length, end - in.total());
+      in.readBytes(piece, 0, length);
+      out.writeBytes(piece, 0, length);
+    }
   }
 
-  /** Writes the bytes that a {@link SnapshotEncoder} would have written. */
-  void writeTo(Types<?> types, OutputStream stream) throws IOException {
-    Output out = new Output(stream, Postponed.PIECE_BYTES);
+  /** Writes the bytes that a {@link SnapshotEncoder} would have written, and tries each value. */
+  void writeNearest(Codec codec, Output out) {
     TreeMap<Integer, Integer> objectsBefore = new TreeMap<>(Map.of(0, 0));
-    Input in = new Input(outline);
-    try {
-      for (Gap gap : gaps) {
-        out.writeBytes(outline, in.position(), gap.position() - in.position());
-        in.setPosition(gap.position());
-        in.readVarInt(true);
-        if (gap instanceof Content content) {
-          int more = types.use(codec -> content.values().writeTo(codec, version, out));
-          objectsBefore.put(content.number(), objectsBefore.lastEntry().getValue() + more);
-        } else if (gap instanceof Reference to) {
-          out.writeVarInt(to.number() + objectsBefore.floorEntry(to.number()).getValue(), true);
-        }
+    writeTo(out, gap -> {
+      if (gap.content() instanceof Content content) {
+        int more = content.values().writeTo(codec, version, out);
+        objectsBefore.put(content.number(), objectsBefore.lastEntry().getValue() + more);
+      } else if (gap.content() instanceof Reference to) {
+        out.writeVarInt(to.number() + objectsBefore.floorEntry(to.number()).getValue(), true);
       }
-      out.writeBytes(outline, in.position(), outline.length - in.position());
-      out.flush();
-    } catch (KryoException e) {
-      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
-    }
-    if (out.total() > MAX_BYTES) {
-      throw new IOException("the state has " + out.total() + " bytes, and at most " + MAX_BYTES
-          + " can be restored: keep it in tables on disk");
-    }
+    });
   }
 }

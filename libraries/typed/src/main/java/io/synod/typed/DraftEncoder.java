@@ -1,10 +1,10 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -14,22 +14,34 @@ import java.util.function.Predicate;
 class DraftEncoder extends SnapshotEncoder {
   private static final int LARGE = 256;
 
-  private final Kryo kryo;
-  private final List<Draft.Gap> gaps = new ArrayList<>();
+  private final Chunks outline = new Chunks();
+  private final Gaps gaps = new Gaps();
 
   DraftEncoder(Kryo kryo, int active, Repertoire allowed) {
     super(kryo, active, allowed);
-    this.kryo = kryo;
+    streamTo(outline);
   }
 
-  List<Draft.Gap> gaps() {
-    return gaps;
+  /** When the whole state is written. */
+  final Draft draft() {
+    flush();
+    return new Draft(active(), outline, gaps, exact());
+  }
+
+  Optional<Draft.Exact> exact() {
+    return Optional.empty();
+  }
+
+  /** The next number that is written stands for that content. */
+  final void gap(Object content, ValueCodec codec) {
+    gaps.add(total(), content, codec);
   }
 
   @Override
-  void reference(int number) {
-    gaps.add(new Draft.Reference(position(), number));
-    super.reference(number);
+  void reference(int number, boolean canChange) {
+    writeByte(REFERENCE);
+    gap(new Draft.Reference(number), null);
+    writeVarInt(number, true);
   }
 
   @Override
@@ -47,13 +59,13 @@ class DraftEncoder extends SnapshotEncoder {
   }
 
   private boolean pays(int size) {
-    return size >= LARGE && kryo.getDepth() < Codec.MAX_DEPTH;
+    return size >= LARGE && kryo().getDepth() < Codec.MAX_DEPTH;
   }
 
   private boolean postpones(Collection<?> elements, ValueCodec element) {
     Predicate<Object> isFixed = Immutables.of(element);
     Postponed content =
-        new Postponed(List.of(element), elements.size(), where(), kryo.getDepth(), allowed());
+        new Postponed(List.of(element), elements.size(), where(), kryo().getDepth(), allowed());
     for (Object one : elements) {
       if (!isFixed.test(one)) {
         return false;
@@ -68,7 +80,7 @@ class DraftEncoder extends SnapshotEncoder {
     Predicate<Object> isFixedKey = Immutables.of(key);
     Predicate<Object> isFixedValue = Immutables.of(value);
     Postponed content =
-        new Postponed(List.of(key, value), map.size(), where(), kryo.getDepth(), allowed());
+        new Postponed(List.of(key, value), map.size(), where(), kryo().getDepth(), allowed());
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       if (!isFixedKey.test(entry.getKey()) || !isFixedValue.test(entry.getValue())) {
         return false;
@@ -81,7 +93,7 @@ class DraftEncoder extends SnapshotEncoder {
   }
 
   private void leaveGap(Postponed content) {
-    gaps.add(new Draft.Content(position(), objects(), content));
+    gap(new Draft.Content(objects(), content), null);
     writeVarInt(0, true);
   }
 }

@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.format.Feature;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,6 +29,9 @@ class Encoder extends Output {
 
   /** In the place of that mark, in a snapshot: the size of a hash table follows. */
   static final int WITH_BUCKETS = -3;
+  /** In the place of a map's tag, in a snapshot: the stored entries of a table follow. */
+  static final int WITH_STORED = -4;
+
   private static final int FIRST_BYTES = 256;
   private static final int KEPT_BYTES = 16 << 10;
 
@@ -48,6 +52,16 @@ class Encoder extends Output {
     this.kryo = kryo;
     this.allowed = allowed;
     this.expectsNull = allowed == Repertoire.FULL;
+  }
+
+  /** From now on it passes its bytes to that stream, when a piece is full or it is flushed. */
+  final void streamTo(OutputStream stream) {
+    setBuffer(new byte[KEPT_BYTES / 2], -1);
+    setOutputStream(stream);
+  }
+
+  final Kryo kryo() {
+    return kryo;
   }
 
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
@@ -151,6 +165,10 @@ class Encoder extends Output {
       }
     }
     return false;
+  }
+
+  void shareable(Object value, ValueCodec codec) {
+    codec.writer().accept(this, value);
   }
 
   void array(byte[] bytes) {
@@ -269,6 +287,10 @@ class Encoder extends Output {
       }
     }
     return false;
+  }
+
+  void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
+    map(entriesOf(table), Container.MAP, key, value);
   }
 
   Map<?, ?> entriesOf(Table<?, ?> table) {

@@ -6,7 +6,7 @@ import io.synod.typed.commit.Transactions;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** One command while a replica applies it. All of it is equal at all replicas. Loop thread only. */
+/** One command while a replica applies it. All of it is equal at all replicas. For one thread. */
 public final class Execution {
   private final Types<?> types;
   private final Tables tables;

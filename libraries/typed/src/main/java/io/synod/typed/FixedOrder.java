@@ -1,9 +1,11 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,16 @@ record FixedOrder(Kryo kryo, int active) {
     }).sorted(Comparator.comparing(Encoded::bytes, Arrays::compare)).map(Encoded::value).toList();
   }
 
+  /** Without {@code get}, which would change a map in the order of access. */
   Map<?, ?> of(Map<?, ?> map, ValueCodec key) {
+    List<Object> keys = new ArrayList<>();
+    IdentityHashMap<Object, Object> values = new IdentityHashMap<>(map.size());
+    map.forEach((one, value) -> {
+      keys.add(one);
+      values.put(one, value);
+    });
     Map<Object, Object> ordered = new LinkedHashMap<>();
-    of(map.keySet(), key).forEach(one -> ordered.put(one, map.get(one)));
+    of(keys, key).forEach(one -> ordered.put(one, values.get(one)));
     return ordered;
   }
 

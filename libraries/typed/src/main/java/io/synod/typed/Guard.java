@@ -3,8 +3,8 @@ package io.synod.typed;
 import io.synod.api.replication.CommandRejectedException;
 
 /**
- * A field of the state that protects keys; see {@link Keyed}. Replicas ask it on their event loop.
- * Its methods must change nothing, and be as deterministic as {@link Command#apply}.
+ * A field of the state that protects keys; see {@link Keyed}. Its methods run on the state
+ * machine's thread. They must change nothing, and be as deterministic as {@link Command#apply}.
  */
 public interface Guard {
   /**

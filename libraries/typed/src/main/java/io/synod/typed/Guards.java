@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The {@linkplain Guard guards} that a state has in one version. Loop thread only. */
+/** The {@linkplain Guard guards} that a state has in one version. For one thread. */
 final class Guards {
   private final List<Guard> all;
   private final Optional<LeaseTimer> leases;

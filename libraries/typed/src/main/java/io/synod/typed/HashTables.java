@@ -13,34 +13,68 @@ import java.util.function.Consumer;
 
 /**
  * Keeps the order of a hash table across a restore. That order depends on the number of buckets,
- * which the size does not tell if the table has shrunk, or was made with a capacity.
+ * which the size does not tell if the table has shrunk, or was made with a capacity. For one
+ * thread.
  */
 final class HashTables {
   /** Bounds what a few bytes of a snapshot can allocate. */
   private static final int MAX_BITS = 24;
   private static final int FIRST_BITS = 4;
+  private static final float LOAD_FACTOR = 0.75f;
+  /** Added to the logarithm, in format 4: the table makes its buckets only for its first entry. */
+  static final int NOT_YET = 64;
 
-  private HashTables() {}
+  private final SerialForm serial = new SerialForm();
+  private final Set<String> fieldsWithKnownLoad = new HashSet<>();
+  private final Set<String> fieldsWithHighLoad = new HashSet<>();
 
-  /** The logarithm of the buckets, if a table that only grew to this size may have others. */
-  static OptionalInt unusualBits(Object table, Container kind) {
-    if (kind != Container.HASH_MAP && kind != Container.HASH_SET
-        && kind != Container.CONCURRENT_MAP && kind != Container.CONCURRENT_SET) {
-      return OptionalInt.empty();
-    }
+  /**
+   * The logarithm of the buckets, if a table that only grew to this size may have others.
+   *
+   * @param changed gets what a restore does not keep
+   */
+  OptionalInt unusualBits(Object table, String where, Consumer<String> changed) {
     Set<?> keys = table instanceof Map<?, ?> map ? map.keySet() : (Set<?>) table;
     int bits = 0;
     for (Spliterator<?> buckets = keys.spliterator(); buckets.trySplit() != null; ) {
       bits++; // each split halves them
     }
+    boolean isUnused = bits == 0 && keys.isEmpty();
     long full = (3L << bits) / 4;
-    boolean usual = keys.size() < full
+    // A concurrent table reverses the order within its buckets when it grows.
+    boolean isConcurrent = !(table instanceof HashMap<?, ?> || table instanceof HashSet<?>);
+    if (isConcurrent) {
+      if (isUnused) {
+        changed.accept("has an unused ConcurrentHashMap, which comes back without its initial"
+            + " capacity, and so perhaps with another order: use a LinkedHashMap");
+      }
+    } else if (isUnused || fieldsWithKnownLoad.add(where) // it is too slow for each table
+        || keys.size() > full + 1 && fieldsWithHighLoad.add(where)) {
+      SerialForm.Sizing sizing = serial.sizingOf(table);
+      if (sizing.loadFactor() != LOAD_FACTOR) {
+        changed.accept("has a hash table with its own load factor, which comes back without it,"
+            + " and so perhaps with another order: use a LinkedHashMap or LinkedHashSet");
+      }
+      int first = Integer.numberOfTrailingZeros(sizing.firstBuckets());
+      if (isUnused && first <= MAX_BITS) {
+        return OptionalInt.of(NOT_YET + first);
+      }
+    }
+    boolean usual = !isConcurrent && !keys.isEmpty() && keys.size() < full
         && (bits == FIRST_BITS || bits > FIRST_BITS && keys.size() > full / 2);
     return usual || bits == 0 || bits > MAX_BITS ? OptionalInt.empty() : OptionalInt.of(bits);
   }
 
+  /** The same number for formats 2 and 3, in which a table gets its buckets at once. */
+  static int allocated(int bits) {
+    return Math.max(1, bits % NOT_YET);
+  }
+
   /** Moves the content into a table of that kind, in which it has the same order. */
   static Set<Object> set(Container kind, int bits, Set<?> content) {
+    if (bits >= NOT_YET) {
+      return new HashSet<>(buckets(bits - NOT_YET));
+    }
     Set<Object> set = kind == Container.HASH_SET
         ? new HashSet<>(buckets(bits)) : ConcurrentHashMap.newKeySet(buckets(bits) / 2);
     set.add(""); // makes the buckets, so that the next snapshot finds them
@@ -50,6 +84,9 @@ final class HashTables {
   }
 
   static Map<Object, Object> map(Container kind, int bits, Map<?, ?> content) {
+    if (bits >= NOT_YET) {
+      return new HashMap<>(buckets(bits - NOT_YET));
+    }
     Map<Object, Object> map = kind == Container.HASH_MAP
         ? new HashMap<>(buckets(bits)) : new ConcurrentHashMap<>(buckets(bits) / 2);
     map.put("", ""); // as above
@@ -69,7 +106,7 @@ final class HashTables {
   }
 
   private static int buckets(int bits) {
-    if (bits < 1 || bits > MAX_BITS) {
+    if (bits < 0 || bits > MAX_BITS) {
       throw new KryoException("a hash table with 2^" + bits + " buckets");
     }
     return 1 << bits;

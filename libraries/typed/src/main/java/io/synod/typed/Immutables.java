@@ -27,7 +27,7 @@ final class Immutables {
     return varies ? Immutables::isImmutable : Objects::nonNull;
   }
 
-  private static boolean isImmutable(Object value) {
+  static boolean isImmutable(Object value) {
     return value instanceof Optional<?> optional ? optional.isEmpty() || isImmutable(optional.get())
         : value != null && BY_CLASS.get(value.getClass());
   }

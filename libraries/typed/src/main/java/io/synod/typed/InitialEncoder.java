@@ -2,45 +2,89 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.Collection;
-import java.util.PriorityQueue;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/** Copies an initial state. It sorts the results of {@code Set.of} and {@code Map.of}. */
+/**
+ * Copies an initial state. It sorts the results of {@code Set.of} and {@code Map.of}, and gives
+ * each collection the kind of its field: existing logs were applied to such a copy.
+ */
 final class InitialEncoder extends Encoder {
   private final Wrappers wrappers = new Wrappers();
-  private int priorityQueues;
+  private final Set<Found> found = new LinkedHashSet<>();
+  private final boolean isOfCopy;
+  private String where = "the state";
 
-  private InitialEncoder(Kryo kryo) {
+  private InitialEncoder(Kryo kryo, boolean isOfCopy) {
     super(kryo);
+    this.isOfCopy = isOfCopy;
   }
 
   /** A state whose collections can be changed, and what a snapshot of it needs. */
   record Copy(ReplicatedState state, Repertoire needs) {}
 
+  /** A collection in a field. {@code row} is empty if the table lacks its class. */
+  private record Found(String where, Class<?> type, Optional<Container> row) {
+    /** The manual promises modifiable copies with the order of insertion for these. */
+    boolean isMeantToBeCopied() {
+      return row.filter(one -> one.access() != Container.Access.MODIFIABLE
+          || one == Container.FIXED_SIZE_LIST || one == Container.HASH_SET
+          || one == Container.HASH_MAP).isPresent();
+    }
+
+    String warning() {
+      String name = row.equals(Optional.of(Container.ACCESS_MAP))
+          ? "LinkedHashMap in the order of access" : type.getName();
+      return "the initial state has a " + name + " in " + where + ", but the state machine begins"
+          + " with a plain list, queue, set or map there. In a new application, " + (row.isPresent()
+              ? "declare a SortedSet or SortedMap, or let a command create the collection"
+              : "move the rules of that class into the commands");
+    }
+  }
+
   static Copy copy(Types<?> types, ReplicatedState state) {
     return types.use(codec -> {
-      InitialEncoder out = new InitialEncoder(codec.forState());
+      InitialEncoder out = new InitialEncoder(codec.forState(), false);
       byte[] bytes = Codec.encode(state, out);
       ReplicatedState copy = codec.decode(ReplicatedState.class, bytes, 1, Repertoire.FULL);
-      if (out.priorityQueues > 0 && priorityQueues(codec, copy) < out.priorityQueues) {
-        // Logs of earlier releases were applied to the plain queue, and must replay alike.
-        Warnings.log("a PriorityQueue in the initial " + types.state().getSimpleName() + " becomes"
-            + " a first-in, first-out queue: in a new application, declare a SortedSet instead");
-      }
+      InitialEncoder again = new InitialEncoder(codec.forState(), true);
+      again.object(copy); // a constructor may have made the classes again
+      out.found.stream().filter(one -> !one.isMeantToBeCopied() && !again.found.contains(one))
+          .map(Found::warning).forEach(types::warnOnce);
       return new Copy(copy, out.used() == Repertoire.BASIC ? Repertoire.BASIC : Repertoire.FULL);
     });
   }
 
-  /** A constructor may have made them again. */
-  private static int priorityQueues(Codec codec, ReplicatedState state) {
-    InitialEncoder out = new InitialEncoder(codec.forState());
-    out.object(state);
-    return out.priorityQueues;
+  @Override
+  void field(RecordField field, Object value) {
+    String outer = where;
+    where = field.name();
+    super.field(field, value);
+    where = outer;
   }
 
   @Override
-  void elements(Collection<?> elements, ValueCodec element) {
-    priorityQueues += elements instanceof PriorityQueue<?> ? 1 : 0;
-    super.elements(elements, element);
+  void collection(Collection<?> elements, Container declared, ValueCodec element) {
+    note(elements);
+    super.collection(elements, declared, element);
+  }
+
+  @Override
+  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+    note(map);
+    super.map(map, declared, key, value);
+  }
+
+  private void note(Object container) {
+    Object real = wrappers.unwrap(container);
+    AccessOrders orders = AccessOrders.of(kryo());
+    Optional<Container> row = Container.of(real, orders);
+    found.add(new Found(where, real.getClass(), row));
+    if (isOfCopy && row.equals(Optional.of(Container.MAP))) { // before it grows
+      orders.remember(real, false);
+    }
   }
 
   @Override

@@ -3,13 +3,33 @@ package io.synod.typed;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.commit.Part;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What the simulator needs to know about a typed state machine. For the thread of that machine. */
 public record Inspection<S>(TypedStateMachine<S> machine) {
+  private static final ThreadLocal<Boolean> COMPARING = new ThreadLocal<>();
+
   /** Empty for any other kind of state machine. */
   public static Optional<Inspection<?>> of(StateMachine machine) {
     return machine instanceof TypedStateMachine<?> typed
         ? Optional.of(new Inspection<>(typed)) : Optional.empty();
+  }
+
+  /**
+   * Runs code that compares states by their snapshots. Those of format 4 also show which equal
+   * values are one object, which a restore can change. So meanwhile this thread gets format 3.
+   */
+  public static <T> T comparing(Supplier<T> code) {
+    COMPARING.set(true);
+    try {
+      return code.get();
+    } finally {
+      COMPARING.remove();
+    }
+  }
+
+  static boolean isComparing() {
+    return COMPARING.get() != null;
   }
 
   public Types<S> types() {

@@ -12,7 +12,7 @@ import java.util.List;
 public interface Keyed {
   /**
    * Must cover all that it reads or changes, and depend on its fields only. Called by clients, and
-   * on the event loop of each replica, where an exception counts as one of the command or query.
+   * by the state machine of each replica, where an exception counts as one of the command or query.
    */
   List<String> keys();
 }

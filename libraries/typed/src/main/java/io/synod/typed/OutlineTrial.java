@@ -1,38 +1,70 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** Tries a {@link Draft} with {@link StandIns}, so without building its large collections again. */
+/**
+ * Restores the outline of a {@link Draft} as a trial. It takes the postponed values as they are,
+ * and builds no large collection if {@link StandIns} will do.
+ */
 final class OutlineTrial extends TrialDecoder {
-  private final Map<Integer, Postponed> postponed;
-  private final StandIns standIns = new StandIns();
+  private final Gaps.Cursor gaps;
+  private final Optional<StandIns> standIns;
 
-  private OutlineTrial(Kryo kryo, Draft draft) {
-    super(kryo, draft.outline());
-    postponed = draft.contentsByEnd();
+  private OutlineTrial(Kryo kryo, Draft draft, Optional<StandIns> standIns, boolean modifiable) {
+    super(kryo, draft.outline().read());
+    this.gaps = draft.gaps().cursor();
+    this.standIns = standIns;
+    draft.exact().ifPresent(exact -> beExact(exact.shared(), modifiable));
   }
 
-  /** False if only a trial of the whole snapshot can tell. */
-  static boolean passes(Codec codec, Draft draft) {
+  /** False if only {@link #run} can tell. */
+  static boolean passesWithStandIns(Codec codec, Draft draft) {
+    StandIns standIns = new StandIns();
     try {
-      OutlineTrial in = new OutlineTrial(codec.forState(), draft);
-      SnapshotFormat.read(in);
-      if (in.standIns.areTouched()) {
-        return false;
-      }
-      draft.contents().forEach(content -> content.values().tryOut(codec, draft.version()));
-      return true;
+      SnapshotFormat.readBody(
+          new OutlineTrial(codec.forState(), draft, Optional.of(standIns), false));
+      return !standIns.areTouched();
     } catch (RuntimeException | AssertionError e) {
       return false;
     }
   }
 
+  /** Throws unless it gets the state that was saved. */
+  static void run(Codec codec, Draft draft, boolean modifiable) {
+    SnapshotFormat.readBody(
+        new OutlineTrial(codec.forState(), draft, Optional.empty(), modifiable));
+  }
+
   @Override
-  Object container(Supplier<Object> content) {
+  Object later() {
+    return gaps.endingAt(total());
+  }
+
+  @Override
+  byte[] contentOfArray() {
+    if (!isExact()) {
+      return block();
+    }
+    skip(1);
+    return (byte[]) later();
+  }
+
+  @Override
+  Object container(Supplier<Object> content, UnaryOperator<Object> finish) {
     Object read = content.get();
-    Postponed values = postponed.remove(position());
-    return values == null ? read : standIns.of(read, values);
+    if (gaps.endingAt(total()) instanceof Draft.Content postponed) {
+      if (standIns.isPresent()) {
+        return standIns.get().of(read, postponed.values());
+      }
+      postponed.values().addTo(read);
+      filled(postponed.values().size(),
+          read instanceof Map<?, ?> map ? map.size() : ((Collection<?>) read).size());
+    }
+    return finish.apply(read);
   }
 }

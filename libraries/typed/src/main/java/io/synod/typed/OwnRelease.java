@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * What a replica tells the others about its release of the application, and what it waits to hear
- * of theirs. Nothing here is replicated. Loop thread only.
+ * of theirs. Nothing here is replicated. For one thread.
  */
 final class OwnRelease {
   private final Types<?> types;
@@ -94,8 +94,8 @@ final class OwnRelease {
    * The bytes of an event, as a release of the active version writes them. Stops the replica if
    * there are none, unless the log is so old that the command may have been applied in this way.
    */
-  byte[] event(Object event, int active, StateMachine.Context log) {
-    byte[] bytes = types.use(codec -> codec.encodeEvent(event, active, Repertoire.of(log)));
+  byte[] event(Codec codec, Object event, int active, StateMachine.Context log) {
+    byte[] bytes = codec.encodeEvent(event, active, Repertoire.of(log));
     if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(log.logFormat())) {
       throw new OlderReleaseException("the event " + event.getClass().getSimpleName() + " "
           + Codec.tooNew(Codec.version(bytes), active)

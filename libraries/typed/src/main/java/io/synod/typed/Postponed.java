@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 
 /** The immutable elements of one collection, or the keys and values of one map in turn. */
@@ -103,32 +104,35 @@ final class Postponed {
     }
   }
 
-  /** Returns the number of objects that it has written. */
+  /** Passes each value with its codec, in order. */
+  void forEach(BiConsumer<Object, ValueCodec> receiver) {
+    for (int next = 0; next < length; ) {
+      for (int i = 0; i < codecs.size(); i++, next++) {
+        receiver.accept(get(next), codecs.get(i));
+      }
+    }
+  }
+
+  /**
+   * In format 2 or 3. Restores each record, and drops it at once; other values need no code of the
+   * application. Returns the number of objects that it has written.
+   */
   int writeTo(Codec codec, int active, Output out) {
-    SnapshotEncoder piece = new SnapshotEncoder(codec.forState(depth), active, allowed, where);
+    Kryo kryo = codec.forState(depth);
+    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed, where);
     out.writeVarInt(size(), true);
     for (int next = 0; next < length; ) {
       next = encode(piece, next);
+      if (codecs.stream().anyMatch(ValueCodec::isComposed)) {
+        Decoder in = new TrialDecoder(kryo, piece.toBytes());
+        while (!in.isAtEnd()) {
+          codecs.forEach(one -> one.read(in));
+        }
+      }
       out.writeBytes(piece.getBuffer(), 0, piece.position());
     }
     SnapshotFormat.requireActive(piece.version(), active);
     return piece.objects();
-  }
-
-  /** Restores each record, and drops it at once. Other values need no code of the application. */
-  void tryOut(Codec codec, int active) {
-    if (codecs.stream().noneMatch(ValueCodec::isComposed)) {
-      return;
-    }
-    Kryo kryo = codec.forState(depth);
-    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed, where);
-    for (int next = 0; next < length; ) {
-      next = encode(piece, next);
-      Decoder in = new TrialDecoder(kryo, piece.toBytes());
-      while (!in.isAtEnd()) {
-        codecs.forEach(one -> one.read(in));
-      }
-    }
   }
 
   /** Replaces the content of the piece by whole entries; returns where the next one begins. */

@@ -9,8 +9,8 @@ package io.synod.typed;
 @FunctionalInterface
 public interface Query<S, R> {
   /**
-   * Answers without changing the state. One replica calls this, on the event loop of its node. An
-   * exception fails this query only.
+   * Answers without changing the state. One replica calls this, on the thread of its state machine.
+   * An exception fails this query only.
    */
   R answer(S state, Context context);
 }

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import io.synod.api.format.Feature;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
@@ -34,7 +35,7 @@ public final class Requests {
     } else if (outcome instanceof Outcome.ResultDropped dropped) {
       throw new CommandFailedException(Effect.APPLIED, null, dropped.detail());
     } else if (outcome instanceof Outcome.Rejected rejected) {
-      boolean early = rejected.detail().contains(Codec.MALFORMED)
+      boolean early = KnownError.of(rejected.detail()) == KnownError.UNDECODABLE
           && types.use(codec -> codec.needsOrdinaryValues(command));
       throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail() + (early
           ? ". " + Feature.ORDINARY_VALUES.refusal("A collection or date in a generic field")
@@ -75,7 +76,7 @@ public final class Requests {
 
   /** Whether the group could not decode the command. */
   public static boolean isMalformed(CommandFailedException failure) {
-    return failure.getMessage().contains(Codec.MALFORMED);
+    return KnownError.of(failure.getMessage()) == KnownError.UNDECODABLE;
   }
 
   /** Blocks. Throws a {@link QueryFailedException} if there is no outcome. */

@@ -6,13 +6,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.SortedSet;
 
 /**
- * Writes version 2 of the encoding, which keeps what commands can notice besides the content: the
+ * Writes versions 2 and 3 of the encoding, which keep what commands notice besides the content: the
  * kind of each collection, and which parts of the state are one object.
  *
  * <p>A tag precedes each record, array, collection and map. These objects are numbered as they end.
@@ -28,6 +31,9 @@ class SnapshotEncoder extends Encoder {
   private final int active;
   private final Wrappers wrappers = new Wrappers();
   private final Views views = new Views();
+  /** Null until it is needed. */
+  private HashTables hashTables;
+  private final Set<Change> changes = new LinkedHashSet<>();
   private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
   /** Most records have no part that can change, and the identity hash of each would be slow. */
   private final Set<Class<?>> writtenClasses = new HashSet<>();
@@ -43,11 +49,15 @@ class SnapshotEncoder extends Encoder {
     AS_ITERATED,
     /** For a copy that must behave like the state: see {@link HashTables}, {@link Unordered}. */
     KEPT,
+    /** For a copy that is compared: only {@link Unordered}. */
+    MARKED,
     /** For a value of a table, of which each replica only ever reads its own copy. */
     FIXED
   }
 
-  private record Written(int number, String where) {}
+  private record Written(int number, boolean canChange, String where) {}
+
+  private record Change(String where, String what) {}
 
   /** {@code active} is the active version of the application. */
   SnapshotEncoder(Kryo kryo, int active, Repertoire allowed) {
@@ -77,8 +87,14 @@ class SnapshotEncoder extends Encoder {
     return objects;
   }
 
-  /** Writes the number of an earlier object. */
-  void reference(int number) {
+  /** Whether an object is written only once. */
+  boolean keepsShared(boolean canChange) {
+    return canChange;
+  }
+
+  /** Writes the tag and the number of an earlier object. */
+  void reference(int number, boolean canChange) {
+    writeByte(REFERENCE);
     writeVarInt(number, true);
   }
 
@@ -98,27 +114,48 @@ class SnapshotEncoder extends Encoder {
     return beyondContent;
   }
 
+  /** What a restore makes differently, each as a warning. */
+  final List<String> changes() {
+    return changes.isEmpty() ? List.of()
+        : changes.stream().map(one -> one.where + " " + one.what).toList();
+  }
+
+  final void changed(String what) {
+    changes.add(new Change(where, what));
+  }
+
+  final Wrappers wrappers() {
+    return wrappers;
+  }
+
+  final Views views() {
+    return views;
+  }
+
+  final int active() {
+    return active;
+  }
+
   private void found(String what) {
     beyondContent = Optional.of(where + " " + what);
   }
 
-  private void tagged(Object value, int tag, boolean mutable, Runnable content) {
+  final void tagged(Object value, int tag, boolean mutable, Runnable content) {
     Written before = writtenClasses.contains(value.getClass()) ? written.get(value) : null;
     if (before != null) {
       if (beyondContent.isEmpty()) {
         found("shares a " + value.getClass().getSimpleName() + " with " + before.where());
       }
-      writeByte(REFERENCE);
-      reference(before.number());
-      mutables++;
+      reference(before.number(), before.canChange());
+      mutables += before.canChange() ? 1 : 0;
       return;
     }
     long mutablesBefore = mutables;
     writeByte(tag);
     content.run();
     mutables += mutable ? 1 : 0;
-    if (mutables > mutablesBefore) {
-      written.put(value, new Written(objects, where));
+    if (keepsShared(mutables > mutablesBefore)) {
+      written.put(value, new Written(objects, mutables > mutablesBefore, where));
       writtenClasses.add(value.getClass());
     }
     objects++;
@@ -183,6 +220,8 @@ class SnapshotEncoder extends Encoder {
       throw new IllegalArgumentException("a collection in " + field + " is a view of another one,"
           + " which a snapshot cannot restore: copy it, or take the view where you need it");
     });
+    views.ranges().forEach(field -> changes.add(new Change(
+        field, "has a range of a sorted set, which comes back without its bounds: copy it")));
   }
 
   @Override
@@ -201,43 +240,62 @@ class SnapshotEncoder extends Encoder {
   /** A set no longer finds an element that has changed, but the restored set would. */
   private void requireFound(Set<?> keys, ValueCodec key, long mutablesBefore) {
     boolean hasMutableContent = mutables > mutablesBefore + 1;
-    if (hasMutableContent && key.isComposed() && !keys.stream().allMatch(keys::contains)) {
+    boolean isOrderedByState =
+        orders == Orders.KEPT && keys instanceof SortedSet<?> set && set.comparator() != null;
+    if (hasMutableContent && (key.isComposed() || isOrderedByState)
+        && !keys.stream().allMatch(keys::contains)) {
       throw refusal("has an element or key that was changed after it was added: remove it before"
           + " the change, and add it again");
     }
   }
 
-  /** An immutable collection becomes a modifiable one of its own, as in a command. */
   private void container(Object value, Container declared, Runnable content) {
-    if (Wrappers.isBuilt(value)) { // at a lower level, tables must store it as other releases do
-      needs(Repertoire.FULL, () -> where + " has a " + value.getClass().getName());
-    }
-    boolean immutable = Wrappers.isImmutable(value);
-    Container kind = immutable ? ofImmutable(value, declared)
-        : Container.of(value).orElseThrow(() -> refusal("has the class "
-            + value.getClass().getName() + ", which a snapshot cannot restore: copy it into an"
-            + " ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
-    if (!immutable && !kind.behavesLike(declared) && beyondContent.isEmpty()) {
-      found("has a " + kind.behaviour() + " in the place of a " + declared.behaviour());
-    }
-    tagged(value, CONTAINER + kind.ordinal(), !immutable, () -> {
-      if (orders == Orders.KEPT) {
-        HashTables.unusualBits(value, kind).ifPresent(bits -> {
-          writeVarInt(WITH_BUCKETS, true);
-          writeByte(bits);
-        });
-      }
+    Container own = Container.of(value, AccessOrders.of(kryo())).orElseThrow(() -> refusal(
+        "has the class " + value.getClass().getName() + ", which a snapshot cannot restore: copy it"
+            + " into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
+    Container row = stored(own, value, declared);
+    tagged(value, CONTAINER + row.ordinal(), own.access() == Container.Access.MODIFIABLE, () -> {
+      parameters(row, value);
       content.run();
     });
   }
 
-  private Container ofImmutable(Object value, Container declared) {
-    if (orders != Orders.KEPT || !wrappers.hasRandomOrder(value)) {
-      return Container.ofImmutable(value, declared);
+  /** The row to write for a value of that one. A read-only value becomes a modifiable one. */
+  Container stored(Container own, Object value, Container declared) {
+    if (own.access() == Container.Access.MODIFIABLE) {
+      if (own == Container.ENUM_SET || own == Container.ENUM_MAP) {
+        changed("has an EnumSet or EnumMap. It comes back as a TreeSet or TreeMap from a table, and"
+            + " from a snapshot until the upgrade is finalized: use one of these");
+      }
+      if (!own.behavesLike(declared) && beyondContent.isEmpty()) {
+        found("has a " + own.behaviour() + " in the place of a " + declared.behaviour());
+      }
+      return own.nearest();
+    } else if (own == Container.OF_LIBRARY && value.getClass().getName().endsWith("Builder")) {
+      // At a lower level, tables must store these of Kotlin as other releases do.
+      needs(Repertoire.FULL, () -> where + " has a " + value.getClass().getName());
+    }
+    if (orders != Orders.KEPT && orders != Orders.MARKED || !wrappers.hasRandomOrder(value)) {
+      return Container.ofReadOnly(value, declared);
     } else if (value instanceof Map<?, ?> map) {
       return map.size() > 1 ? Container.UNORDERED_MAP : Container.MAP;
     }
     return ((Collection<?>) value).size() > 1 ? Container.UNORDERED_SET : Container.SET;
+  }
+
+  /** Writes what that row needs to know before the content. */
+  void parameters(Container row, Object value) {
+    if (orders == Orders.KEPT && row.isHashTable()) {
+      hashTables = hashTables == null ? new HashTables() : hashTables;
+      hashTables.unusualBits(value, where, this::changed).ifPresent(bits -> {
+        writeVarInt(WITH_BUCKETS, true);
+        writeByte(buckets(bits));
+      });
+    }
+  }
+
+  int buckets(int bits) {
+    return HashTables.allocated(bits);
   }
 
   @Override

@@ -1,23 +1,34 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.api.format.Feature;
 import io.synod.api.model.Release;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * The bytes of a snapshot. Format 1 is a {@link ReplicatedState}, encoded like a command. Format 2
- * has 0, 0, 2, the active version, the {@link Agreement} if there is one, and then the state as
- * {@link SnapshotEncoder} writes it. Format 3 is the same with the full {@link Repertoire}.
+ * The bytes of a snapshot. Format 1 is a {@link ReplicatedState}, encoded like a command. Later
+ * ones have 0, 0, their number, and a body: the active version, the {@link Agreement} if there is
+ * one, and the state. A {@link SnapshotEncoder} writes the state of format 2, and with the full
+ * {@link Repertoire} that of format 3.
+ *
+ * <p>Format 4 is that of {@link ExactEncoder}. Before the body it has the {@link Lineage}, whether
+ * all collections come back modifiable, and the numbers of the shared objects. After the body it
+ * has an estimate of the heap that the state needs.
  */
 final class SnapshotFormat {
   private static final byte BASIC = 2;
   private static final byte FULL = 3;
+  private static final byte EXACT = 4;
   private static final int HEADER = 3;
+  /** Releases that lack format 4 read a snapshot into one array. */
+  private static final long MAX_EARLIER_BYTES = Integer.MAX_VALUE - 8;
 
   private final Types<?> types;
 
@@ -26,10 +37,20 @@ final class SnapshotFormat {
    *
    * @param beyondContent the first thing that format 1 would lose
    */
+  @SuppressWarnings("ArrayRecordComponent") // nobody compares it
   record Encoded(byte[] bytes, Optional<String> beyondContent) {}
 
   /** What can be read without the records of the application. */
   record Head(int version, Optional<Agreement> agreement) {}
+
+  /**
+   * The content of a snapshot.
+   *
+   * @param repertoire what the cluster has allowed at least, when it wrote the snapshot
+   * @param heapBytes 0 if it is unknown
+   */
+  record Restored(ReplicatedState state, Optional<Agreement> agreement, Repertoire repertoire,
+      Lineage lineage, long heapBytes) {}
 
   SnapshotFormat(Types<?> types) {
     this.types = types;
@@ -39,20 +60,12 @@ final class SnapshotFormat {
   Encoded encode(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed) {
     return types.use(codec -> {
       SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version(), allowed);
-      byte[] bytes = write(out, state, agreement);
+      out.writeBytes(new byte[HEADER]);
+      writeBody(out, state, agreement);
       out.requireNoViews();
+      byte[] bytes = out.toBytes();
       bytes[HEADER - 1] = formatOf(out.used());
       return new Encoded(bytes, out.beyondContent());
-    });
-  }
-
-  /** Does only the part of {@link #encode} for which the state must stand still. */
-  Draft draft(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed) {
-    return types.use(codec -> {
-      DraftEncoder out = new DraftEncoder(codec.forState(), state.version(), allowed);
-      byte[] outline = write(out.with(SnapshotEncoder.Orders.KEPT), state, agreement);
-      out.requireNoViews();
-      return new Draft(state.version(), outline, out.gaps());
     });
   }
 
@@ -60,14 +73,94 @@ final class SnapshotFormat {
     return repertoire == Repertoire.BASIC ? BASIC : FULL;
   }
 
-  /** What the cluster has allowed at least, when it wrote that snapshot. */
-  static Repertoire repertoireOf(byte[] snapshot) {
-    return Codec.format(snapshot) == FULL ? Repertoire.FULL : Repertoire.BASIC;
+  /** Writes a snapshot, and returns an estimate of the heap that its state needs, or 0. */
+  interface Writer {
+    long writeTo(OutputStream out) throws IOException;
   }
 
-  static byte[] write(
-      SnapshotEncoder out, ReplicatedState state, Optional<Agreement> agreement) {
-    out.writeBytes(new byte[] {0, 0, formatOf(out.allowed())});
+  /**
+   * Does the part for which the state must stand still. Any thread may do the rest, which fails
+   * unless the state could be restored.
+   */
+  Writer capture(
+      ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed, Lineage lineage) {
+    Draft draft = types.use(codec -> {
+      DraftEncoder out = lineage == Lineage.EARLIER
+          ? new DraftEncoder(codec.forState(), state.version(), allowed)
+          : new ExactEncoder(codec.forState(), state.version());
+      writeBody(out.with(SnapshotEncoder.Orders.KEPT), state, agreement);
+      out.requireNoViews();
+      if (!Inspection.isComparing()) {
+        out.changes().forEach(types::warnOnce);
+      }
+      return out.draft();
+    });
+    return stream -> {
+      Output out = new Output(stream, Postponed.PIECE_BYTES);
+      try {
+        long heapBytes = types.use(codec -> lineage == Lineage.EARLIER
+            ? finishNearest(codec, draft, allowed, out) : finishExact(codec, draft, lineage, out));
+        out.flush();
+        return heapBytes;
+      } catch (RuntimeException e) {
+        throw causeOf(e).orElseGet(() -> notRestorable(e));
+      }
+    };
+  }
+
+  private static long finishNearest(Codec codec, Draft draft, Repertoire allowed, Output out) {
+    if (!OutlineTrial.passesWithStandIns(codec, draft)) {
+      OutlineTrial.run(codec, draft, false);
+    }
+    out.writeBytes(new byte[] {0, 0, formatOf(allowed)});
+    draft.writeNearest(codec, out);
+    if (out.total() > MAX_EARLIER_BYTES) {
+      throw new IllegalStateException(
+          Feature.EXACT_SNAPSHOTS.refusal("a snapshot of " + out.total() + " bytes"));
+    }
+    return 0;
+  }
+
+  private long finishExact(Codec codec, Draft draft, Lineage lineage, Output out) {
+    boolean modifiable =
+        !OutlineTrial.passesWithStandIns(codec, draft) && needsChanges(codec, draft);
+    out.writeBytes(new byte[] {0, 0, EXACT, (byte) lineage.ordinal()});
+    out.writeBoolean(modifiable);
+    int[] shared = draft.exact().orElseThrow().shared();
+    out.writeVarInt(shared.length, true);
+    for (int i = 0; i < shared.length; i++) {
+      out.writeVarInt(shared[i] - (i == 0 ? 0 : shared[i - 1]), true);
+    }
+    long heapBytes = ValueEncoder.write(codec, draft, out);
+    out.writeVarLong(heapBytes, true);
+    return heapBytes;
+  }
+
+  /** Whether a constructor works only with the modifiable collections of earlier formats. */
+  private boolean needsChanges(Codec codec, Draft draft) {
+    try {
+      OutlineTrial.run(codec, draft, false);
+      return false;
+    } catch (RuntimeException e) {
+      OutlineTrial.run(codec, draft, true);
+      types.warnOnce("the read-only collections of the state come back modifiable, because with"
+          + " them " + e.getMessage() + ". Let a constructor change only a copy");
+      return true;
+    }
+  }
+
+  /** A failure of the stream itself. */
+  private static Optional<IOException> causeOf(RuntimeException thrown) {
+    return thrown instanceof KryoException && thrown.getCause() instanceof IOException cause
+        ? Optional.of(cause) : Optional.empty();
+  }
+
+  private static IOException notRestorable(RuntimeException cause) {
+    return new IOException(
+        "the state could not be restored from this snapshot: " + cause.getMessage(), cause);
+  }
+
+  static void writeBody(SnapshotEncoder out, ReplicatedState state, Optional<Agreement> agreement) {
     out.writeVarInt(state.version(), true);
     out.writeBoolean(agreement.isPresent());
     agreement.ifPresent(known -> known.writeTo(out));
@@ -77,24 +170,6 @@ final class SnapshotFormat {
       throw out.tooDeep(e);
     }
     requireActive(out.version(), state.version());
-    return out.toBytes();
-  }
-
-  /** Writes the snapshot, unless the state could not be restored from it. */
-  void finish(Draft draft, OutputStream out) throws IOException {
-    if (types.use(codec -> OutlineTrial.passes(codec, draft))) {
-      draft.writeTo(types, out);
-    } else {
-      byte[] whole = bytes(draft);
-      requireRestorable(whole, Optional.empty());
-      out.write(whole);
-    }
-  }
-
-  private byte[] bytes(Draft draft) throws IOException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    draft.writeTo(types, out);
-    return out.toByteArray();
   }
 
   /** A release that supports only the active version must be able to read the snapshot. */
@@ -106,51 +181,97 @@ final class SnapshotFormat {
     }
   }
 
-  /** In format 1 the version is only the highest one that the content needs. */
+  /**
+   * Reads a snapshot of any format, without holding its bytes.
+   *
+   * @param first is called before any record is made. In format 1 the version is only the highest
+   *     one that the content needs
+   */
+  Restored read(InputStream snapshot, Consumer<Head> first) throws IOException {
+    PushbackInputStream stream = new PushbackInputStream(snapshot, HEADER);
+    byte[] header = stream.readNBytes(HEADER);
+    int format = Codec.format(header);
+    // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
+    if (format > EXACT) {
+      throw new IOException(Release.current().cannotRead("the typed state", format, EXACT));
+    } else if (format < BASIC) {
+      stream.unread(header);
+      first.accept(new Head(Codec.version(header), Optional.empty()));
+      return new Restored(ofFormatOne(stream.readAllBytes()), Optional.empty(), Repertoire.BASIC,
+          Lineage.EARLIER, 0);
+    }
+    try {
+      return types.use(
+          codec -> read(new SnapshotDecoder(codec.forRestore(), stream), format, first));
+    } catch (RuntimeException e) {
+      throw causeOf(e).orElseThrow(() -> e);
+    }
+  }
+
+  private static Restored read(SnapshotDecoder in, int format, Consumer<Head> first) {
+    Lineage lineage = format == EXACT ? Lineage.values()[in.readByte()] : Lineage.EARLIER;
+    if (format == EXACT) {
+      boolean modifiable = in.readBoolean();
+      IntStream.Builder shared = IntStream.builder();
+      for (int left = in.size(), number = 0; left > 0; left--) {
+        number += in.readVarInt(true);
+        shared.add(number);
+      }
+      in.beExact(shared.build().toArray(), modifiable);
+    }
+    Head head = head(in);
+    first.accept(head);
+    ReplicatedState state = (ReplicatedState) in.object();
+    long heapBytes = format == EXACT ? in.readVarLong(true) : 0;
+    requireEnd(in);
+    return new Restored(state, head.agreement(),
+        format == BASIC ? Repertoire.BASIC : Repertoire.FULL, lineage, heapBytes);
+  }
+
+  private ReplicatedState ofFormatOne(byte[] snapshot) {
+    return types.decode(ReplicatedState.class, snapshot, types.version());
+  }
+
+  /** For the result of {@link #encode}. */
   Head head(byte[] snapshot) throws IOException {
     int format = Codec.format(snapshot);
-    // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
     if (format > FULL) {
       throw new IOException(Release.current().cannotRead("the typed state", format, FULL));
     }
     return format < BASIC ? new Head(Codec.version(snapshot), Optional.empty())
-        : types.use(codec -> head(new Decoder(codec.forState(), snapshot)));
+        : types.use(codec -> head(afterHeader(new Decoder(codec.forState(), snapshot))));
   }
 
   private static Head head(Decoder in) {
-    in.setPosition(HEADER);
     return new Head(in.readVarInt(true),
         in.readBoolean() ? Optional.of(Agreement.readFrom(in)) : Optional.empty());
   }
 
-  ReplicatedState decode(byte[] snapshot) {
-    return Codec.format(snapshot) < BASIC
-        ? types.decode(ReplicatedState.class, snapshot, types.version())
-        : decode(snapshot, SnapshotDecoder::new);
+  private static Decoder afterHeader(Decoder in) {
+    in.setPosition(HEADER);
+    return in;
   }
 
-  private ReplicatedState decode(byte[] snapshot, BiFunction<Kryo, byte[], Decoder> decoder) {
-    return types.use(codec -> read(decoder.apply(codec.forState(), snapshot)));
-  }
-
-  /** Reads a whole snapshot in format 2 or 3. */
-  static ReplicatedState read(Decoder in) {
+  static ReplicatedState readBody(Decoder in) {
     head(in);
     ReplicatedState state = (ReplicatedState) in.object();
+    requireEnd(in);
+    return state;
+  }
+
+  private static void requireEnd(Decoder in) {
     if (!in.isAtEnd()) {
       throw new IllegalArgumentException("more bytes follow the state");
     }
-    return state;
   }
 
   /** Restores a copy of the state, and throws if that fails or gives another state. */
   void requireRestorable(byte[] state, Optional<byte[]> inFormatOne) throws IOException {
     try {
-      decode(state, TrialDecoder::new);
-      inFormatOne.ifPresent(this::decode);
+      types.use(codec -> readBody(afterHeader(new TrialDecoder(codec.forState(), state))));
+      inFormatOne.ifPresent(this::ofFormatOne);
     } catch (RuntimeException e) {
-      throw new IOException("the state could not be restored from this snapshot: "
-          + e.getMessage(), e);
+      throw notRestorable(e);
     }
   }
 }

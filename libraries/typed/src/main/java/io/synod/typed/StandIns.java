@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Objects that take the places of the postponed collections when the outline of a {@link Draft} is
@@ -24,6 +25,9 @@ final class StandIns {
   private static final Set<String> FOR_ENCODERS =
       Set.of("size", "isEmpty", "iterator", "forEach", "entrySet");
 
+  /** Marks one whose collection {@linkplain Container#hasChosenOrder has a chosen order}. */
+  interface Ordered {}
+
   private enum Phase { CLOSED, OPEN, TOUCHED }
 
   private final Set<Postponed> unread = new HashSet<>();
@@ -32,8 +36,11 @@ final class StandIns {
   /** Has the interfaces of that empty collection or map. */
   Object of(Object empty, Postponed content) {
     unread.add(content);
+    Stream<Class<?>> mark = Container.ofClass(empty).filter(Container::hasChosenOrder).stream()
+        .map(any -> Ordered.class);
     return Proxy.newProxyInstance(StandIns.class.getClassLoader(),
-        INTERFACES.stream().filter(type -> type.isInstance(empty)).toArray(Class<?>[]::new),
+        Stream.concat(INTERFACES.stream().filter(type -> type.isInstance(empty)), mark)
+            .toArray(Class<?>[]::new),
         (proxy, method, arguments) -> {
           if (phase == Phase.OPEN && method.getName().equals("comparator")) {
             return method.invoke(empty);

@@ -117,8 +117,8 @@ public final class StateCopy<S> {
         throw new IllegalArgumentException(
             "version " + head.version() + " of the application is active");
       }
-      return new Fields<>(
-          reading, types.state().cast(new SnapshotFormat(reading).decode(snapshot).state()));
+      return new Fields<>(reading, types.state().cast(new SnapshotFormat(reading)
+          .read(new ByteArrayInputStream(snapshot), same -> {}).state().state()));
     } catch (IOException | RuntimeException e) {
       throw unreadable(e);
     }

@@ -30,8 +30,10 @@ public final class StoredTables {
   }
 
   /** The tables of that machine in a view of its store, in the form that replicas compare. */
-  public static SnapshotContent canonical(TypedStateMachine<?> machine, SortedBytes view) {
+  public static SnapshotContent canonical(
+      TypedStateMachine<?> machine, StateMachine.Context log, SortedBytes view) {
     Tables tables = machine.tables();
-    return out -> tables.writeCanonical(view, out);
+    Lineage lineage = machine.lineageAt(log);
+    return out -> tables.writeCanonical(view, out, lineage);
   }
 }

@@ -27,10 +27,16 @@ import java.util.function.BinaryOperator;
 public final class Table<K, V> {
   /** The entries of a snapshot or the initial state, until the table gets its place. */
   private Map<?, ?> unplaced;
+  private Optional<StoredEntries> stored = Optional.empty();
   private Tables.Place place;
 
   Table(Map<?, ?> entries) {
     this.unplaced = entries;
+  }
+
+  Table(StoredEntries entries) {
+    this.unplaced = Map.of();
+    this.stored = Optional.of(entries);
   }
 
   /** For the initial state. It cannot be used itself: the state machine works with a copy. */
@@ -106,6 +112,11 @@ public final class Table<K, V> {
     unplaced = Map.of();
     place = own;
     return entries;
+  }
+
+  /** Further entries that belong there, unless they have been moved. */
+  Optional<StoredEntries> stored() {
+    return stored;
   }
 
   boolean isOnDisk() {

@@ -1,8 +1,11 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.api.format.QuickHash;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.storage.ContentHash;
 import io.synod.typed.bytes.HeapBytes;
 import io.synod.typed.bytes.Overlay;
 import io.synod.typed.bytes.SortedBytes;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -62,10 +66,11 @@ final class Tables {
         ValueCodecs codecs = types.use(Codec::values);
         Place place = new Place(i, fields[i], codecs);
         places.add(place);
-        Map<?, ?> entries =
-            ((Table<?, ?>) RecordField.of(fields[i], codecs).held(state)).moveTo(place);
+        Table<?, ?> table = (Table<?, ?>) RecordField.of(fields[i], codecs).held(state);
+        Map<?, ?> entries = table.moveTo(place);
         if (source != Source.STORE) {
           fill(i, entries);
+          table.stored().ifPresent(stored -> stored.moveTo(store::put));
         }
       } else {
         requireNoEntries(i, fields[i]);
@@ -92,6 +97,13 @@ final class Tables {
       places.forEach(one -> store.scan(one.first(), one.end(), (key, value) -> keys.add(key)));
       keys.forEach(key -> store.put(key, null));
     }
+  }
+
+  static Object decode(Kryo kryo, ValueCodec values, byte[] stored) {
+    Decoder in = stored[0] == AS_IN_SNAPSHOT
+        ? new SnapshotDecoder(kryo, stored) : new Decoder(kryo, stored);
+    in.setPosition(1);
+    return values.read(in);
   }
 
   /** Whether a command has run, even if it was rejected. */
@@ -167,15 +179,26 @@ final class Tables {
   }
 
   /** Writes the same bytes for equal tables in a view of the store. Any thread. */
-  void writeCanonical(SortedBytes view, OutputStream stream) {
+  void writeCanonical(SortedBytes view, OutputStream stream, Lineage lineage) {
     Output out = new Output(stream);
+    Predicate<Object> comparesOrder =
+        lineage == Lineage.EXACT ? new Wrappers()::hasChosenOrder : any -> false;
     for (Place place : places) {
-      view.scan(place.first(), place.end(), (key, stored) -> {
+      long[] contentAndOrders = {0, 0};
+      view.scan(place.first(), place.end(), (key, stored) -> types.use(codec -> {
+        CanonicalEncoder value = new CanonicalEncoder(codec.forState());
+        value.compareOrderOf(comparesOrder);
+        byte[] bytes = place.write(value, AS_IN_COMMAND, place.decode(stored));
         out.writeBytes(key);
-        out.writeBytes(types.use(codec -> place.write(
-            new CanonicalEncoder(codec.forState()), AS_IN_COMMAND, place.decode(stored))));
+        out.writeBytes(bytes);
+        contentAndOrders[0] += QuickHash.append(QuickHash.of(key), QuickHash.of(bytes));
+        contentAndOrders[1] += value.takeOrders();
         return true;
-      });
+      }));
+      if (lineage != Lineage.EARLIER && stream instanceof ContentHash.Parts parts) {
+        parts.add(new ContentHash.Part(types.state().getSimpleName() + "." + place.name,
+            contentAndOrders[0], contentAndOrders[1]));
+      }
     }
     out.flush();
   }
@@ -204,6 +227,19 @@ final class Tables {
 
     boolean isOnDisk() {
       return onDisk;
+    }
+
+    /** Empty if an entry may need a later version of the application than that one. */
+    Optional<StoredEntries> stored(int active) {
+      if (onDisk || version > active) {
+        return Optional.empty();
+      }
+      StoredEntries entries = new StoredEntries();
+      store.scan(first(), end(), (key, value) -> {
+        entries.add(key, value);
+        return true;
+      });
+      return Optional.of(entries);
     }
 
     Optional<Object> get(Object key) {
@@ -283,10 +319,15 @@ final class Tables {
     private byte[] encode(Object value) {
       return types.use(codec -> {
         try {
-          return encode(new SnapshotEncoder(codec.forState(), 1, repertoire)
-              .with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
+          SnapshotEncoder out = new SnapshotEncoder(codec.forState(), 1, repertoire, name);
+          byte[] bytes = encode(out.with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
+          out.changes().forEach(types::warnOnce);
+          return bytes;
         } catch (IllegalArgumentException e) {
-          return encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
+          byte[] bytes = encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
+          types.warnOnce("the table " + name + " gives the collections of a value the kinds of"
+              + " their fields, because " + e.getMessage());
+          return bytes;
         }
       });
     }
@@ -304,12 +345,7 @@ final class Tables {
     }
 
     private Object decode(byte[] value) {
-      return types.use(codec -> {
-        Decoder in = value[0] == AS_IN_SNAPSHOT
-            ? new SnapshotDecoder(codec.forState(), value) : new Decoder(codec.forState(), value);
-        in.setPosition(1);
-        return values.read(in);
-      });
+      return types.use(codec -> Tables.decode(codec.forState(), values, value));
     }
   }
 }

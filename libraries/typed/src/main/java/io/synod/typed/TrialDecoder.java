@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,15 +18,26 @@ import java.util.Set;
  * Decoding calls code of the application: constructors, {@code equals} and {@code compareTo}.
  */
 class TrialDecoder extends SnapshotDecoder {
-  private final Kryo kryo;
   private final Wrappers wrappers = new Wrappers();
   private final Set<Object> shared = Collections.newSetFromMap(new IdentityHashMap<>());
+  /** In format 4, only these can become {@link #shared}. */
+  private final Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The objects of which a constructor has kept only a copy, and the fields. */
   private final IdentityHashMap<Object, String> copied = new IdentityHashMap<>();
 
   TrialDecoder(Kryo kryo, byte[] bytes) {
     super(kryo, bytes);
-    this.kryo = kryo;
+  }
+
+  TrialDecoder(Kryo kryo, InputStream stream) {
+    super(kryo, stream);
+  }
+
+  @Override
+  void mayAppearAgain(Object value) {
+    if (isExact()) {
+      kept.add(value);
+    }
   }
 
   @Override
@@ -55,20 +67,25 @@ class TrialDecoder extends SnapshotDecoder {
   }
 
   private byte[] canonical(RecordField field, Object value) {
-    Encoder out = new CanonicalEncoder(kryo);
+    Encoder out = new CanonicalEncoder(kryo());
     field.codec().orNull().write(out, value);
     return out.toBytes();
   }
 
   /** The two values are equal. A constructor may also copy what is inside of a collection. */
   private void findCopies(RecordField field, Object given, Object held) {
-    if (given == held || held == null || given == wrappers.unwrap(held)) {
+    if (given == held || held == null || wrappers.unwrap(given) == wrappers.unwrap(held)) {
       return;
     }
-    if (given instanceof Collection<?> || given instanceof Map<?, ?> || given instanceof byte[]
-        || given instanceof Record) {
-      copied.put(given, field.name());
+    Object real = wrappers.unwrap(given);
+    if (kept.contains(given) && Container.ofClass(given).orElse(null) == Container.SYNCHRONIZED) {
+      copied.put(given, field.name()); // a command can change the content through it
       requireNotBoth(given);
+    }
+    if (isExact() ? kept.contains(real) : real instanceof Collection<?>
+        || real instanceof Map<?, ?> || real instanceof byte[] || real instanceof Record) {
+      copied.put(real, field.name());
+      requireNotBoth(real);
     }
     if (given instanceof Optional<?> one && held instanceof Optional<?> other && one.isPresent()) {
       findCopies(field, one.get(), other.orElseThrow());

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>{@link StateClient} has these methods, and also groups, caches and transactions.
  *
  * <p>Any thread may call. {@link #submit} and {@link #query} block until the answer arrives, so do
- * not call them on the event loop of a node.
+ * not call them in a state machine, or on the event loop of a node.
  *
  * <p>A command first revokes the {@link Leases} on its keys. If a transaction has locked a key, a
  * request waits in a queue for up to 3 s, and then fails as a conflict.

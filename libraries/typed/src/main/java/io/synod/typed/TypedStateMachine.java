@@ -10,6 +10,7 @@ import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.NodeListener;
 import io.synod.api.node.OpenWork;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.ComparedOutcomes;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
@@ -45,9 +46,8 @@ import java.util.stream.Stream;
  * <p>The leader writes its {@link Layout} into the log. From then on a replica stops if its own
  * layout does not fit, or if a constructor refuses a command that the log contains.
  *
- * <p>A snapshot begins on the event loop of the node, which answers no request meanwhile. Of large
- * collections with immutable content it only copies the references there. It encodes all other
- * content there, such as records that hold a collection or an array. Another thread does the rest,
+ * <p>A snapshot begins on the state machine's thread, which applies nothing meanwhile. It goes
+ * through all that can change, and only notes the immutable values. Another thread does the rest,
  * and the snapshot fails unless an equal state can be restored from it. Keep a large state in
  * {@linkplain Table tables} on disk.
  *
@@ -81,6 +81,9 @@ public final class TypedStateMachine<S> implements StateMachine {
   private ReplicatedState now;
   /** For snapshots: that of the last applied command, so that all replicas write equal bytes. */
   private Repertoire repertoire;
+  private Lineage lineage = Lineage.EARLIER;
+  /** As of the last snapshot that was written or restored. */
+  private volatile long heapBytes;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
@@ -151,11 +154,22 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
-    byte[] result = applyOrReject(context, command);
+    byte[] result = lineage == Lineage.EARLIER
+        ? applyInEarlierLineage(context, command) : applyOrReject(context, command);
     if (repertoire != Repertoire.of(context)) { // with G1, the store costs a fence
       repertoire = Repertoire.of(context);
     }
     return result;
+  }
+
+  private byte[] applyInEarlierLineage(Context context, ByteBuffer command) {
+    lineage = lineageAt(context);
+    try {
+      return applyOrReject(context, command);
+    } catch (CommandRejectedException e) {
+      lineage = Lineage.EARLIER; // a rejection changes nothing
+      throw e;
+    }
   }
 
   private byte[] applyOrReject(Context context, ByteBuffer command) {
@@ -195,7 +209,7 @@ public final class TypedStateMachine<S> implements StateMachine {
         () -> RunningCommand.run(
             log::wantMembers, () -> command.apply(state(), next.context(log.timeMillis()))));
     now = next;
-    return result(command, emit(command, result, log), Repertoire.of(log));
+    return outcome(command, emit(command, result, log), log);
   }
 
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
@@ -206,7 +220,20 @@ public final class TypedStateMachine<S> implements StateMachine {
       apply(whole, execution);
     }
     now = execution.after();
-    return result(content, emit(content, result, context), Repertoire.of(context));
+    return outcome(content, emit(content, result, context), context);
+  }
+
+  private byte[] outcome(Command<S, ?> command, Object result, Context log) {
+    return withoutOrders(log, () -> result(command, result, Repertoire.of(log)));
+  }
+
+  /** Returns these bytes. See {@link Lineage#UPGRADED} for what the replicas compare. */
+  private byte[] withoutOrders(Context log, Supplier<byte[]> encoding) {
+    byte[] bytes = encoding.get();
+    if (lineage == Lineage.UPGRADED && log instanceof ComparedOutcomes outcomes) {
+      codecOfLoop.get().withoutOrders(encoding).ifPresent(outcomes::compareNextAs);
+    }
+    return bytes;
   }
 
   private static Tables.Access access(Command<?, ?> command, Context log) {
@@ -235,7 +262,8 @@ public final class TypedStateMachine<S> implements StateMachine {
         return result;
       }
       List<?> events = release.eventsOf(now.version(), all);
-      events.forEach(one -> context.emit(release.event(one, now.version(), context)));
+      events.forEach(one -> context.emit(withoutOrders(
+          context, () -> release.event(codecOfLoop.get(), one, now.version(), context))));
       return all.equals(result) ? events : result;
     } catch (CommandRejectedException e) {
       throw new IllegalStateException("events() cannot reject a command that is applied", e);
@@ -448,8 +476,9 @@ public final class TypedStateMachine<S> implements StateMachine {
       SnapshotFormat.requireActive(tables.version(), now.version());
     }
     if (agreement.isPresent() || repertoire == Repertoire.FULL) {
-      Draft draft = snapshots.draft(now, agreement, repertoire);
-      return out -> snapshots.finish(draft, out);
+      SnapshotFormat.Writer writer = snapshots.capture(
+          now, agreement, repertoire, Inspection.isComparing() ? Lineage.EARLIER : lineage);
+      return out -> heapBytes = writer.writeTo(out);
     }
     SnapshotFormat.Encoded whole = snapshots.encode(now, agreement, repertoire);
     if (besideOlderSynod && whole.beyondContent().isPresent()) {
@@ -466,7 +495,16 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    return Optional.of(ComparedState.of(types, now, context, HeapUse::now));
+    return Optional.of(ComparedState.of(types, now, lineageAt(context), context, HeapUse::now));
+  }
+
+  Lineage lineageAt(Context log) {
+    return lineage.at(log, now.number());
+  }
+
+  @Override
+  public Extras extras() {
+    return new TypedExtras(heapBytes);
   }
 
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */
@@ -480,19 +518,31 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    byte[] content = snapshot.readAllBytes();
     try {
-      SnapshotFormat.Head head = snapshots.head(content);
-      release.requireFit(head.version(), head.agreement());
-      advance(snapshots.decode(content), head.agreement());
-      repertoire = SnapshotFormat.repertoireOf(content);
-      tables.dropInitialEntries();
+      SnapshotFormat.Restored restored = snapshots.read(snapshot, head -> {
+        release.requireFit(head.version(), head.agreement());
+        releaseState();
+      });
+      advance(restored.state(), restored.agreement());
+      repertoire = restored.repertoire();
+      lineage = restored.lineage();
+      heapBytes = restored.heapBytes();
       tables = new Tables(types, now.state(), disk, Tables.Source.SNAPSHOT);
       guards = new Guards(types, now);
     } catch (RuntimeException e) {
       throw new IOException("cannot read the snapshot: " + e.getMessage()
           + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);
     }
+  }
+
+  /** The heap need not hold two states. If the restore fails, the replica stops anyway. */
+  private void releaseState() {
+    if (tables != null) {
+      tables.dropInitialEntries();
+    }
+    now = new ReplicatedState(now.number(), now.version(), now.announced(), null);
+    tables = null;
+    guards = null;
   }
 
   private byte[] result(Object request, Object result, Repertoire allowed) {

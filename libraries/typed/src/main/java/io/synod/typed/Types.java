@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,6 +46,8 @@ public final class Types<S> {
   private final Map<Class<?>, OwnValue<?>> values;
   private final Optional<Layout> later;
   private final AtomicReference<Layout> layout = new AtomicReference<>();
+  private final AccessOrders accessOrders = new AccessOrders();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final CodecPool codecs = new CodecPool(() -> new Codec(this));
 
   /**
@@ -259,6 +263,17 @@ public final class Types<S> {
 
   boolean announcesItself() {
     return announcesItself;
+  }
+
+  AccessOrders accessOrders() {
+    return accessOrders;
+  }
+
+  /** Once for all groups that have these types. */
+  void warnOnce(String text) {
+    if (warnings.add(text)) {
+      Warnings.log(text);
+    }
   }
 
   List<Block> blocks() {

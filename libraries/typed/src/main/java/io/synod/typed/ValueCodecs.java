@@ -127,6 +127,13 @@ final class ValueCodecs {
       return table(field.getGenericType());
     }
     ValueCodec codec = of(field.getGenericType());
+    if (MAPS.containsKey(field.getType())) { // it may have been a table in the heap
+      return new ValueCodec(codec.name(), codec.writer(), in -> in.takes(Encoder.WITH_STORED)
+          ? StoredEntries.read(in).decodeInto(codec.empty().get(), in.kryo(),
+              KeyCodec.of(argument(field.getGenericType(), 0)),
+              of(argument(field.getGenericType(), 1)))
+          : codec.read(in), codec.empty());
+    }
     return blocks.stream().filter(block -> block.field().getType() == field.getType()).findFirst()
         .map(block -> new ValueCodec(
             codec.name(), codec.writer(), codec.reader(), block.initial()::get))
@@ -139,8 +146,9 @@ final class ValueCodecs {
     ValueCodec key = of(argument(type, 0));
     ValueCodec value = of(argument(type, 1));
     return new ValueCodec("Table<" + key.name() + "," + value.name() + ">",
-        (out, table) -> out.map(out.entriesOf((Table<?, ?>) table), Container.MAP, key, value),
-        in -> new Table<>((Map<?, ?>) in.map(Container.MAP, key, value)), Table::empty);
+        (out, table) -> out.table((Table<?, ?>) table, key, value),
+        in -> in.takes(Encoder.WITH_STORED) ? new Table<>(StoredEntries.read(in))
+            : new Table<>((Map<?, ?>) in.map(Container.MAP, key, value)), Table::empty);
   }
 
   /** Throws an {@link IllegalArgumentException} if a field cannot have this type. */

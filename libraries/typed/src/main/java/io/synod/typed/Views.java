@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Spliterator;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Finds sets that show another part of the state, although their class does not say so. Restored,
@@ -45,6 +46,11 @@ final class Views {
         .findFirst().or(() -> ofEnumSet(mutable)).map(Candidate::where);
   }
 
+  /** The fields of ranges, which come back as whole sets. */
+  Stream<String> ranges() {
+    return candidates.stream().filter(one -> isRange(one.set)).map(Candidate::where).distinct();
+  }
+
   /** Only the spliterator tells the result of {@code headSet} and the like from a whole set. */
   private static boolean isRange(Set<?> set) {
     if (set instanceof TreeSet<?>) {
@@ -55,35 +61,25 @@ final class Views {
   }
 
   /**
-   * Empties the range for a moment, because no read tells a view from a copy. An empty one cannot
-   * be tried, and may show any whole set.
+   * No read tells a view from a copy. So a range counts as showing each whole set that has the very
+   * same objects, and each range that has one of them.
    */
-  private static <E> boolean showsAny(Set<E> range, List<SortedSet<?>> all) {
-    if (range.isEmpty()) {
-      return all.stream().anyMatch(set -> set.getClass() == range.getClass() && !isRange(set));
-    } else if (all.stream().noneMatch(set -> set != range && set.getClass() == range.getClass())) {
-      return false;
-    }
-    LongSupplier ofOthers =
-        () -> all.stream().filter(set -> set != range).mapToLong(Set::size).sum();
-    long before = ofOthers.getAsLong();
-    List<E> elements = new ArrayList<>(range);
-    range.clear();
-    try {
-      return ofOthers.getAsLong() != before;
-    } finally {
-      range.addAll(elements);
-    }
+  private static boolean showsAny(Set<?> range, List<SortedSet<?>> all) {
+    Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
+    own.addAll(range);
+    return all.stream().filter(set -> set != range && set.getClass() == range.getClass())
+        .anyMatch(set -> isRange(set) ? set.stream().anyMatch(own::contains)
+            : set.stream().filter(own::contains).count() == own.size());
   }
 
   private Optional<Candidate> ofEnumSet(Set<Object> mutable) {
-    Wrappers probe = new Wrappers();
+    Wrappers serial = new Wrappers();
     List<Candidate> wrappers =
         candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
-    return probe.anyBehind(wrappers.stream().map(Candidate::set).toList(),
+    return serial.anyBehind(wrappers.stream().map(Candidate::set).toList(),
             mutable.stream().filter(EnumSet.class::isInstance).toList())
         .flatMap(shown -> wrappers.stream()
-            .filter(one -> probe.anyBehind(List.of(one.set), List.of(shown)).isPresent())
+            .filter(one -> serial.anyBehind(List.of(one.set), List.of(shown)).isPresent())
             .findFirst());
   }
 }

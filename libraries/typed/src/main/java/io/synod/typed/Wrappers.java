@@ -1,69 +1,93 @@
 package io.synod.typed;
 
-import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Knows the collections that nobody can change, and looks behind the wrappers of
- * {@link java.util.Collections}, whose content another field may change. For one thread.
+ * Looks behind the wrappers of {@link Collections}, whose content another field may change, and
+ * makes them again. For one thread.
  */
 final class Wrappers {
-  private static final String JDK = "java.util.Collections$";
-  /** The results of {@code buildList} and the like. */
-  private static final String KOTLIN = "kotlin.collections.builders.";
-  private static final ClassValue<Boolean> WRAPPER =
-      named(JDK + "Unmodifiable", JDK + "Synchronized", JDK + "Checked");
-  private static final ClassValue<Boolean> IMMUTABLE = named(
-      "java.util.ImmutableCollections$", JDK + "Empty", JDK + "Singleton", JDK + "CopiesList",
-      "com.google.common.collect.Immutable", "kotlin.collections.Empty", Unordered.class.getName());
-  private static final ClassValue<Boolean> BUILT =
-      named(KOTLIN + "ListBuilder", KOTLIN + "SetBuilder", KOTLIN + "MapBuilder");
-  private static final ClassValue<Boolean> RANDOM = named("java.util.ImmutableCollections$Set",
-      "java.util.ImmutableCollections$Map", Unordered.class.getName());
   /** What serialization shows of {@code Set.of}, {@code Map.of} and {@code List.of}. */
   private static final String OF = "java.util.CollSer";
-  /** Also the views of their keys and values. */
-  private static final ClassValue<Boolean> HASHED =
-      named("java.util.Hash", "java.util.concurrent.ConcurrentHashMap");
+  private static final String OF_ENUM_SET = "java.util.EnumSet$SerializationProxy";
 
-  /** Null until it is needed. */
-  private Probe probe;
+  /** Results may also have subclasses, and views of keys and values, which no state can. */
+  private static final ClassValue<Boolean> HASHED = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return Stream.of("java.util.Hash", "java.util.concurrent.ConcurrentHashMap")
+          .anyMatch(type.getName()::startsWith)
+          || type.getSuperclass() != null && get(type.getSuperclass());
+    }
+  };
 
-  /** Whether the name of a class, or of one of its superclasses, begins in such a way. */
-  private static ClassValue<Boolean> named(String... prefixes) {
-    return new ClassValue<>() {
-      @Override
-      protected Boolean computeValue(Class<?> type) {
-        return Stream.of(prefixes).anyMatch(type.getName()::startsWith)
-            || type.getSuperclass() != null && get(type.getSuperclass());
-      }
-    };
+  private final SerialForm serial = new SerialForm();
+
+  /** The interface of a wrapper. The first that fits counts; snapshots contain the positions. */
+  @SuppressWarnings({"ImmutableEnumChecker", "unchecked"}) // no state, and elements of any type
+  enum Shape {
+    NAVIGABLE_SET(NavigableSet.class, Collections::unmodifiableNavigableSet,
+        Collections::synchronizedNavigableSet),
+    SORTED_SET(
+        SortedSet.class, Collections::unmodifiableSortedSet, Collections::synchronizedSortedSet),
+    SET(Set.class, Collections::unmodifiableSet, Collections::synchronizedSet),
+    LIST(List.class, Collections::unmodifiableList, Collections::synchronizedList),
+    COLLECTION(
+        Collection.class, Collections::unmodifiableCollection, Collections::synchronizedCollection),
+    NAVIGABLE_MAP(NavigableMap.class, Collections::unmodifiableNavigableMap,
+        Collections::synchronizedNavigableMap),
+    SORTED_MAP(
+        SortedMap.class, Collections::unmodifiableSortedMap, Collections::synchronizedSortedMap),
+    MAP(Map.class, Collections::unmodifiableMap, Collections::synchronizedMap);
+
+    private final Class<?> type;
+    private final UnaryOperator<Object> unmodifiable;
+    private final UnaryOperator<Object> synchronizing;
+
+    <T> Shape(Class<T> type, UnaryOperator<T> unmodifiable, UnaryOperator<T> synchronizing) {
+      this.type = type;
+      this.unmodifiable = inner -> unmodifiable.apply(type.cast(inner));
+      this.synchronizing = inner -> synchronizing.apply(type.cast(inner));
+    }
+
+    static Shape of(Object wrapper) {
+      return Stream.of(values()).filter(one -> one.type.isInstance(wrapper)).findFirst()
+          .orElseThrow();
+    }
+
+    Object wrap(Container row, Object inner) {
+      return (row == Container.UNMODIFIABLE ? unmodifiable : synchronizing).apply(inner);
+    }
   }
 
-  /** For a result of {@link #unwrap}. */
-  static boolean isImmutable(Object value) {
-    return IMMUTABLE.get(value.getClass()) || isWrapper(value) || isBuilt(value);
-  }
-
-  static boolean isBuilt(Object value) {
-    return BUILT.get(value.getClass());
-  }
+  /**
+   * A collection of the table, and the one wrapper around it that does what all of them did.
+   *
+   * @param isCopy whether the real collection is hidden, and this one equals it
+   * @param isChecked whether one of the wrappers checks the types of elements
+   */
+  record Opened(Object inner, Container row, boolean isCopy, boolean isChecked) {}
 
   static boolean isWrapper(Object value) {
-    return WRAPPER.get(value.getClass());
+    return Container.ofClass(value).filter(row -> row.access() == Container.Access.WRAPPER)
+        .isPresent();
   }
 
   /** Whether each JVM draws another order for it. */
@@ -71,22 +95,36 @@ final class Wrappers {
     return isRandom(container, content(container));
   }
 
-  /** The same, or it has the order of a hash table. */
-  boolean hasNoOrder(Object container) {
+  /** What decides the order of a collection or map. That of a hash table counts as none. */
+  enum Order { NONE, COMPARISON, OWN }
+
+  Order orderOf(Object container) {
     Object content = content(container);
-    return isRandom(container, content) || HASHED.get(content.getClass())
-        && !(content instanceof LinkedHashMap<?, ?> || content instanceof LinkedHashSet<?>);
+    if (isRandom(container, content) || HASHED.get(content.getClass())
+        && !(content instanceof LinkedHashMap<?, ?> || content instanceof LinkedHashSet<?>)) {
+      return Order.NONE;
+    }
+    return content instanceof SortedSet<?> || content instanceof SortedMap<?, ?>
+        ? Order.COMPARISON : Order.OWN;
+  }
+
+  /** As {@link Container#hasChosenOrder}. */
+  boolean hasChosenOrder(Object container) {
+    Object content = content(container);
+    return content instanceof StandIns.Ordered
+        || Container.ofClass(content).filter(Container::hasChosenOrder).isPresent();
   }
 
   private static boolean isRandom(Object container, Object content) {
-    return RANDOM.get(content.getClass()) || content.getClass().getName().equals(OF)
-        && (container instanceof Set<?> || container instanceof Map<?, ?>);
+    return Container.ofClass(content).filter(Container::hasRandomOrder).isPresent()
+        || content.getClass().getName().equals(OF)
+            && (container instanceof Set<?> || container instanceof Map<?, ?>);
   }
 
   /** Spares the look behind a wrapper that promises an order. */
   private Object content(Object value) {
     return !isWrapper(value) || value instanceof List<?> || value instanceof SortedSet<?>
-        || value instanceof SortedMap<?, ?> ? value : behind(value);
+        || value instanceof SortedMap<?, ?> ? value : behind(value).inner();
   }
 
   /** The collection or map behind all wrappers; any other value as it is. */
@@ -94,64 +132,74 @@ final class Wrappers {
     if (!isWrapper(value)) {
       return value;
     }
-    // Some collections show a stand-in: those that nobody can change, and EnumSet.
-    Object found = behind(value);
-    return found instanceof Iterable<?> || found instanceof Map<?, ?> ? found : value;
+    Object found = behind(value).inner();
+    return isReal(found) ? found : value;
   }
 
-  private Object behind(Object wrapper) {
-    return probing(stream -> Objects.requireNonNullElse(stream.next(wrapper), wrapper));
+  /** Some collections show a stand-in: those that nobody can change, and EnumSet. */
+  private static boolean isReal(Object found) {
+    return found instanceof Iterable<?> || found instanceof Map<?, ?>;
+  }
+
+  private SerialForm.Wrapped behind(Object wrapper) {
+    SerialForm.Wrapped found = serial.behind(wrapper);
+    serial.forget();
+    return new SerialForm.Wrapped(
+        Objects.requireNonNullElse(found.inner(), wrapper), found.layers());
+  }
+
+  Opened open(Object value) {
+    SerialForm.Wrapped found = behind(value);
+    Container row = Collections.min(found.layers());
+    boolean isChecked = found.layers().contains(Container.CHECKED);
+    if (isReal(found.inner())) {
+      return new Opened(found.inner(), row, false, isChecked);
+    }
+    return switch (found.inner().getClass().getName()) {
+      case OF -> new Opened(readOnlyCopy(value), row, true, isChecked);
+      case OF_ENUM_SET -> new Opened(
+          EnumContainers.set(EnumContainers.typeOf(value, serial), (Collection<?>) value), row,
+          true, isChecked);
+      default -> new Opened(ofLibrary(value), row, true, isChecked);
+    };
+  }
+
+  private static Object readOnlyCopy(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return OrderedOf.map(map);
+    }
+    Collection<?> elements = (Collection<?>) value;
+    return value instanceof Set<?> ? OrderedOf.set(elements)
+        : takesNull(elements) ? elements.stream().toList() : List.copyOf(elements);
+  }
+
+  /** Slow if the answer is no. */
+  static boolean takesNull(Collection<?> elements) {
+    try {
+      boolean unused = elements.contains(null);
+      return true;
+    } catch (NullPointerException e) {
+      return false;
+    }
+  }
+
+  /** A sorted one must keep its interface. */
+  private static Object ofLibrary(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return map instanceof SortedMap<?, ?> sorted
+          ? new TreeMap<>(sorted) : ReadOnly.of(new LinkedHashMap<>(map));
+    } else if (value instanceof Set<?> set) {
+      return set instanceof SortedSet<?> sorted
+          ? new TreeSet<>(sorted) : ReadOnly.of(new LinkedHashSet<>(set));
+    }
+    return ReadOnly.of(new ArrayList<>((Collection<?>) value));
   }
 
   /** One of these distinct sets that is behind one of the wrappers, even if it has a stand-in. */
   <T> Optional<T> anyBehind(List<?> wrappers, List<T> sets) {
-    return probing(stream -> {
-      wrappers.forEach(stream::next);
-      return sets.stream().filter(set -> stream.next(set) == null).findFirst();
-    });
-  }
-
-  private <T> T probing(Function<Probe, T> user) {
-    try {
-      if (probe == null) {
-        probe = new Probe();
-      }
-      T result = user.apply(probe);
-      probe.reset();
-      return result;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Only serialization shows what a wrapper wraps. This stream skips that and writes nowhere. */
-  private static final class Probe extends ObjectOutputStream {
-    private Object found;
-
-    Probe() throws IOException {
-      super(OutputStream.nullOutputStream());
-      enableReplaceObject(true);
-    }
-
-    /** The first object in that one which is no wrapper; null if it was seen since the reset. */
-    Object next(Object value) {
-      try {
-        writeObject(value);
-        return found;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      } finally {
-        found = null;
-      }
-    }
-
-    @Override
-    protected Object replaceObject(Object object) {
-      if (WRAPPER.get(object.getClass())) {
-        return object;
-      }
-      found = found == null ? object : found;
-      return null;
-    }
+    wrappers.forEach(serial::behind);
+    Optional<T> found = sets.stream().filter(set -> serial.behind(set).inner() == null).findFirst();
+    serial.forget();
+    return found;
   }
 }

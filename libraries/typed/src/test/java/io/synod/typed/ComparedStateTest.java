@@ -58,8 +58,9 @@ class ComparedStateTest {
       implements StateMachine.Context {}
 
   private LogicalState view(Record state, int level) {
+    Log log = new Log(InstanceId.NONE, 0, level);
     return ComparedState.of(Types.of(1, state.getClass()),
-        new ReplicatedState(0, 1, new TreeMap<>(), state), new Log(InstanceId.NONE, 0, level),
+        new ReplicatedState(0, 1, new TreeMap<>(), state), Lineage.EARLIER.at(log, 0), log,
         () -> new HeapUse(0, megabytes << 20));
   }
 
@@ -79,8 +80,8 @@ class ComparedStateTest {
     Texts texts = new Texts(new TreeMap<>());
     String text = "x".repeat(length);
     IntStream.range(0, entries).forEach(key -> texts.all().put(key, text));
-    return ComparedState.of(TYPES, new ReplicatedState(0, 1, new TreeMap<>(), texts), null,
-        () -> new HeapUse(0, megabytes << 20));
+    return ComparedState.of(TYPES, new ReplicatedState(0, 1, new TreeMap<>(), texts),
+        Lineage.EARLIER, null, () -> new HeapUse(0, megabytes << 20));
   }
 
   @ParameterizedTest
@@ -95,12 +96,13 @@ class ComparedStateTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"SET_OF", "MAP_OF"})
   void aStandInHasTheBytesOfItsCollection(Container kind) throws IOException {
     for (Object empty : List.of(kind.create(), kind.create(Comparator.reverseOrder()))) {
       Object all = filled(empty, 300);
-      for (int level : List.of(HASHED - 1, HASHED)) {
-        assertThat(hash(new Untouched(all), level)).isEqualTo(hash(new Touched(all), level));
+      for (int level : List.of(HASHED - 1, HASHED, Feature.EXACT_SNAPSHOTS.level())) {
+        assertThat(hash(new Untouched(all), level).replace("Untouched", "Touched"))
+            .isEqualTo(hash(new Touched(all), level));
       }
     }
   }

@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DraftTest {
   private static final int MANY = 5_000;
@@ -65,22 +67,28 @@ class DraftTest {
     Basket points = new Basket(many(i -> new Point(i, Optional.of("the number " + i))));
     ReplicatedState state = state(before, points, after, new Index(byName(points.items())), before,
         after, points, new Basket(points.items()), new Basket(many(i -> "" + i)), after);
-    Draft draft = format.draft(state, Optional.empty(), BASIC);
+    Draft draft = TYPES.use(codec -> {
+      DraftEncoder out = new DraftEncoder(codec.forState(), 1, BASIC);
+      SnapshotFormat.writeBody(out, state, Optional.empty());
+      return out.draft();
+    });
 
-    assertThat(draft.outline().length).isLessThan(100);
-    assertThat(TYPES.<Boolean>use(codec -> OutlineTrial.passes(codec, draft))).isTrue();
-    assertThat(finished(draft)).isEqualTo(format.encode(state, Optional.empty(), BASIC).bytes());
+    assertThat(draft.outline().size()).isLessThan(100);
+    assertThat(TYPES.<Boolean>use(codec -> OutlineTrial.passesWithStandIns(codec, draft))).isTrue();
+    assertThat(finished(capture(state, Lineage.EARLIER)))
+        .isEqualTo(format.encode(state, Optional.empty(), BASIC).bytes());
   }
 
-  @Test
-  void laterCommandsDoNotChangeTheDraft() throws IOException {
+  @ParameterizedTest
+  @EnumSource
+  void laterCommandsDoNotChangeTheDraft(Lineage lineage) throws IOException {
     Basket inner = new Basket(new ArrayList<>());
     Basket mixed = new Basket(many(i -> i == MANY - 1 ? inner : i));
     Sorted sorted = new Sorted(byName(many(i -> i)));
     Blobs blobs = new Blobs(many(i -> new byte[1]));
     ReplicatedState state = state(new Index(byName(mixed.items())), mixed, sorted, blobs);
-    final byte[] expected = format.encode(state, Optional.empty(), BASIC).bytes();
-    final Draft draft = format.draft(state, Optional.empty(), BASIC);
+    final byte[] expected = finished(capture(state, lineage));
+    final SnapshotFormat.Writer draft = capture(state, lineage);
 
     inner.items().add(1);
     sorted.entries().clear();
@@ -108,13 +116,19 @@ class DraftTest {
   }
 
   private void assertRefused(Object part, String reason) {
-    Draft draft = format.draft(state(part), Optional.empty(), BASIC);
-    assertThatThrownBy(() -> finished(draft)).hasMessageContaining(reason);
+    for (Lineage lineage : Lineage.values()) {
+      SnapshotFormat.Writer draft = capture(state(part), lineage);
+      assertThatThrownBy(() -> finished(draft)).hasMessageContaining(reason);
+    }
   }
 
-  private byte[] finished(Draft draft) throws IOException {
+  private SnapshotFormat.Writer capture(ReplicatedState state, Lineage lineage) {
+    return format.capture(state, Optional.empty(), BASIC, lineage);
+  }
+
+  private static byte[] finished(SnapshotFormat.Writer draft) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    format.finish(draft, out);
+    draft.writeTo(out);
     return out.toByteArray();
   }
 

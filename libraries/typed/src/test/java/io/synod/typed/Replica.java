@@ -2,6 +2,8 @@ package io.synod.typed;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.ComparedOutcomes;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
@@ -12,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** One replica of a typed state machine, without a node. */
 public final class Replica<S> {
@@ -19,6 +22,8 @@ public final class Replica<S> {
   private final TypedStateMachine<S> machine;
   private final TypedClient<S> client;
   private final List<byte[]> events = new ArrayList<>();
+  private final List<byte[]> outcomes = new ArrayList<>();
+  private final List<byte[]> compared = new ArrayList<>();
   private int logFormat = 1;
   private long instance;
 
@@ -44,6 +49,20 @@ public final class Replica<S> {
     return events;
   }
 
+  /** The results and events. */
+  List<byte[]> outcomes() {
+    return Stream.concat(outcomes.stream(), events.stream()).toList();
+  }
+
+  /** What replicas would compare in the place of some of these. */
+  List<byte[]> compared() {
+    return compared;
+  }
+
+  LogicalState logicalState() {
+    return machine.logicalState(context()).orElseThrow();
+  }
+
   /** The same with another clock. */
   public TypedClient<S> client(ClientTime time) {
     return time.client(types,
@@ -63,7 +82,7 @@ public final class Replica<S> {
   /** The bytes from which a node computes the hash of the state. */
   byte[] logicalContent() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    machine.logicalState(context()).orElseThrow().content().writeTo(out);
+    logicalState().content().writeTo(out);
     return out.toByteArray();
   }
 
@@ -71,16 +90,24 @@ public final class Replica<S> {
   Outcome apply(byte[] command) {
     instance++;
     try {
-      return new Outcome.Applied(
-          InstanceId.of(instance), machine.apply(context(), ByteBuffer.wrap(command)));
+      byte[] result = machine.apply(context(), ByteBuffer.wrap(command));
+      outcomes.add(result);
+      return new Outcome.Applied(InstanceId.of(instance), result);
     } catch (CommandRejectedException e) {
       return new Outcome.Rejected(Outcome.Rejected.Reason.STATE_MACHINE, e.getMessage());
     }
   }
 
+  private interface Log extends StateMachine.Context, ComparedOutcomes {}
+
   private StateMachine.Context context() {
     long now = instance;
-    return new StateMachine.Context() {
+    return new Log() {
+      @Override
+      public void compareNextAs(byte[] bytes) {
+        compared.add(bytes);
+      }
+
       @Override
       public InstanceId instance() {
         return InstanceId.of(now);

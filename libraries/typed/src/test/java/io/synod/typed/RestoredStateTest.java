@@ -221,7 +221,7 @@ class RestoredStateTest {
     assertThat(whole).hasToString(before);
     assertThat(holding(Feature.HIGHEST_LEVEL, whole, view).logicalContent()).isNotEmpty();
     assertThat(holding(Feature.HIGHEST_LEVEL, view, EnumSet.of(Colour.RED),
-        new TreeSet<>(List.of("a", "c"))).snapshot()).isNotEmpty();
+        new TreeSet<>(List.of("b", "d"))).snapshot()).isNotEmpty();
   }
 
   @Test

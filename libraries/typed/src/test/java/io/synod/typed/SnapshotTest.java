@@ -237,7 +237,7 @@ class SnapshotTest {
       try {
         replica.restore(bytes);
       } catch (IOException e) {
-        assertThat(e).hasMessageStartingWith(Codec.format(bytes) > 3 ? "the typed" : "cannot read");
+        assertThat(e).hasMessageStartingWith(Codec.format(bytes) > 4 ? "the typed" : "cannot read");
       }
     });
   }

@@ -208,9 +208,9 @@ class TypedStateMachineTest {
 
   @Test
   void aLaterEncodingStopsAReplicaInASnapshotButNotInACommand() {
-    byte[] later = {0, 0, 4, 1, 1};
+    byte[] later = {0, 0, 5, 1, 1};
     assertThat(replica.apply(later)).isInstanceOf(Outcome.Rejected.class);
     assertThatThrownBy(() -> replica.restore(later)).isInstanceOf(IOException.class)
-        .hasMessageContaining("format version 4, but this release reads version 3");
+        .hasMessageContaining("format version 5, but this release reads version 4");
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -46,7 +46,8 @@ final class CatchUpClient {
   private final Snapshots snapshots;
   private final int maxBytes;
   private final Supplier<InstanceId> decided;
-  private final Consumer<InstanceId> install;
+  private final BiConsumer<InstanceId, Runnable> prepare;
+  private final BiConsumer<InstanceId, Runnable> install;
   private final Retransmission resend;
   private final Map<NodeId, InstanceId> peers = new TreeMap<>();
   private InstanceId target = InstanceId.NONE;
@@ -88,10 +89,17 @@ final class CatchUpClient {
     }
   }
 
-  /** {@code decided} and {@code install} are those of the {@link Learner}. */
+  /**
+   * Fetches for a {@link Learner}.
+   *
+   * @param decided the instance after which it wants values
+   * @param prepare says when a snapshot that has arrived may be committed
+   * @param install goes on from a snapshot, and says when that is done
+   */
   CatchUpClient(
       NodeContext context, Snapshots snapshots, int maxBytes, Supplier<InstanceId> decided,
-      Consumer<InstanceId> install) {
+      BiConsumer<InstanceId, Runnable> prepare, BiConsumer<InstanceId, Runnable> install) {
+    this.prepare = prepare;
     this.context = context;
     this.snapshots = snapshots;
     this.maxBytes = maxBytes;
@@ -367,7 +375,7 @@ final class CatchUpClient {
     now.flow.written(bytes, reached, context.clock().nanos());
     resend.answered();
     if (reached >= now.length) {
-      snapshots.commitReceived(ok -> onCommitted(now, ok));
+      prepare.accept(now.last, () -> commit(now));
     } else if (filesOf(now.source, now.last).map(present -> now.length - Math.max(present, reached))
         .filter(missing -> lacksRoom(now.source, now.last, missing)).isPresent()) {
       cancelCopy(); // its files stay, and the timer will ask again
@@ -377,15 +385,28 @@ final class CatchUpClient {
     }
   }
 
+  private void commit(Receiving now) {
+    if (receiving == now) {
+      snapshots.commitReceived(ok -> onCommitted(now, ok));
+    }
+  }
+
   private void onCommitted(Receiving now, boolean ok) {
-    receiving = null;
     if (ok && decided.get().before(now.last)) {
-      onlySource = onlySource.filter(source -> !source.equals(now.source));
-      install.accept(now.last);
+      install.accept(now.last, () -> {
+        onlySource = onlySource.filter(source -> !source.equals(now.source));
+        goOn(true);
+      });
+      return;
     } else if (decided.get().before(now.last)) {
       context.log().info("the snapshot as of " + now.last + " arrived damaged; copying it"
           + " again");
     }
+    goOn(ok);
+  }
+
+  private void goOn(boolean ok) {
+    receiving = null;
     if (isBehind()) {
       ask(asked.filter(source -> ok).or(this::nextPeer)); // the damage may be at the source
     } else {

@@ -61,7 +61,9 @@ final class CatchUpServer {
     InstanceId wanted = request.from();
     copies.reached(from, wanted.plus(-1));
     int bytes = Math.min(request.maxBytes(), maxBytes);
-    if (wanted.before(log.retained()) && snapshots.archive().has(wanted)) {
+    if (wanted.equals(InstanceId.FIRST) && snapshots.newest().isPresent()) {
+      offerSnapshot(from, InstanceId.NONE); // it may be all that shows the state before the log
+    } else if (wanted.before(log.retained()) && snapshots.archive().has(wanted)) {
       readArchive(from, wanted, bytes);
     } else if (wanted.before(log.retained())) {
       offerSnapshot(from, wanted.plus(-1));

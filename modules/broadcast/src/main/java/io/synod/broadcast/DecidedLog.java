@@ -73,6 +73,16 @@ final class DecidedLog {
     return ends[(int) instance & ends.length - 1];
   }
 
+  /** Whether {@link #take} has that decided value. */
+  boolean canTake(InstanceId instance) {
+    return undelivered.size() > decided().minus(instance);
+  }
+
+  /** No value so far will be taken, so they need not be kept twice. */
+  void dropUndelivered() {
+    undelivered.clear();
+  }
+
   /** Takes a decided value for delivery. Earlier values can no longer be taken. */
   Value take(InstanceId instance) {
     while (undelivered.size() > decided().minus(instance) + 1) {
@@ -137,7 +147,13 @@ final class DecidedLog {
    * unless it is large and a snapshot contains it.
    */
   void shrinkTo(long maxBytes) {
-    while (size() > maxBytes && first < last() && (first <= snapshot || !kept.getAsBoolean())) {
+    shrinkTo(maxBytes, decided);
+  }
+
+  /** The same, but keeps all values after that instance. */
+  void shrinkTo(long maxBytes, InstanceId upTo) {
+    while (size() > maxBytes && first < last() && first <= upTo.number()
+        && (first <= snapshot || !kept.getAsBoolean())) {
       removeFirst();
     }
     if (size() > Math.max(maxBytes, ByteQueue.CHUNK) && last() <= snapshot) {

@@ -18,6 +18,8 @@ import io.synod.api.storage.DurableRecord.DecidedUpTo;
 import io.synod.api.storage.DurableRecord.Learned;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 
 /**
  * Learns decisions in order, persists them and delivers them (figure 9; figure 13 with forced
@@ -25,6 +27,9 @@ import java.util.function.Consumer;
  * other value is persisted as {@link Learned}. How far the log is decided is persisted from time to
  * time only: if that record is lost, peers report the decisions again. With forced delivery it is
  * forced before each delivery.
+ *
+ * <p>While the receiver has no room, it learns on and delivers nothing. Later it delivers from the
+ * log in memory, and fetches again what has left that.
  */
 final class Learner {
   private static final long MARK_BYTES = 1L << 20;
@@ -35,6 +40,7 @@ final class Learner {
   private final DecidedLog log;
   private final boolean forced;
   private final Consumer<BroadcastEvent> events;
+  private final LongSupplier room;
   private InstanceId delivered = InstanceId.NONE;
   private InstanceId marked = InstanceId.NONE;
   private InstanceId deliverable = InstanceId.NONE;
@@ -42,8 +48,9 @@ final class Learner {
 
   Learner(
       NodeContext context, LocalAcceptor acceptor, ConfigurationSource configurations,
-      Consumer<BroadcastEvent> events) {
+      Consumer<BroadcastEvent> events, LongSupplier room) {
     this.events = events;
+    this.room = room;
     this.context = context;
     this.acceptor = acceptor;
     this.configurations = configurations;
@@ -61,6 +68,17 @@ final class Learner {
 
   InstanceId delivered() {
     return delivered;
+  }
+
+  /** The instance after which values must be fetched, if there are any. */
+  InstanceId wantsAfter() {
+    return lacksUndelivered() ? delivered : decided();
+  }
+
+  /** Whether the receiver waits for a value that is no longer in memory. */
+  boolean lacksUndelivered() {
+    return delivered.next().before(log.retained()) && !log.canTake(delivered.next())
+        && room.getAsLong() > 0;
   }
 
   InstanceId retained() {
@@ -121,7 +139,7 @@ final class Learner {
     if (snapshot.before(decided())) {
       delivered = InstanceId.max(delivered, snapshot);
       deliverable = decided();
-      deliver();
+      deliverUntaken();
       log.shrinkTo(maxBytes);
     } else {
       log.install(decided());
@@ -147,7 +165,7 @@ final class Learner {
     delivered = InstanceId.max(delivered, snapshot);
     marked = decided();
     deliverable = decided();
-    deliver();
+    deliverUntaken();
   }
 
   /**
@@ -186,6 +204,9 @@ final class Learner {
 
   /** Learns decisions that a peer sent, and ignores those that are known already. */
   void learn(InstanceId first, List<Value> values) {
+    if (lacksUndelivered()) {
+      deliverAgain(first, values);
+    }
     long known = decided().minus(first) + 1;
     if (known < 0 || known >= values.size()) {
       return;
@@ -227,14 +248,46 @@ final class Learner {
     if (!forced) {
       deliverable = decided();
     }
-    while (delivered.before(deliverable)) {
-      InstanceId next = delivered.next();
-      delivered = next;
-      events.accept(new Delivered(next, log.take(next)));
+    if (!delivered.before(deliverable)) {
+      return;
+    }
+    long bytes = room.getAsLong();
+    if (bytes > 0 && log.canTake(delivered.next())) {
+      deliverUntaken();
+      return;
+    }
+    log.dropUndelivered();
+    if (bytes > 0 && !delivered.next().before(log.retained())) {
+      deliverAgain(delivered.next(), log.from(delivered.next(), Math.toIntExact(bytes)));
     }
   }
 
+  /** These are in memory anyway, so they need no room. */
+  private void deliverUntaken() {
+    while (delivered.before(deliverable)) {
+      delivered = delivered.next();
+      events.accept(new Delivered(delivered, log.take(delivered)));
+    }
+  }
+
+  private void deliverAgain(InstanceId first, List<Value> values) {
+    for (long i = delivered.next().minus(first);
+        i >= 0 && i < values.size() && delivered.before(deliverable); i++) {
+      delivered = delivered.next();
+      events.accept(new Delivered(delivered, values.get((int) i)));
+    }
+  }
+
+  /** Frees memory, but keeps undelivered values that no peer could send again. */
+  void shrinkTo(long maxBytes, LongPredicate isAtPeer) {
+    boolean isOnlyCopy = log.size() > maxBytes && delivered.before(decided())
+        && !delivered.next().before(log.retained()) && !log.canTake(delivered.next())
+        && !isAtPeer.test(log.bytesBetween(delivered, decided()));
+    log.shrinkTo(maxBytes, isOnlyCopy ? delivered : decided());
+  }
+
   void endOfTurn() {
+    deliver();
     if (forced || unmarkedBytes >= MARK_BYTES) {
       mark();
     }

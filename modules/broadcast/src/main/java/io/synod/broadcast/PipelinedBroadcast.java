@@ -43,6 +43,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -72,6 +73,18 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final CatchUpClient catchUp;
   private final CatchUpServer server;
   private Consumer<BroadcastEvent> events = event -> {};
+  private Receiver receiver = new Receiver() {
+    @Override
+    public long room() {
+      return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void restore(InstanceId last, Runnable then) {
+      then.run(); // the event causes it
+    }
+  };
+  private final LongPredicate isAtPeer = bytes -> receiver.isAtPeer(bytes);
   private Ballot announceIn;
   /** Null unless a decision waits for the next proposal to report it. */
   private Timers.Timer announcement;
@@ -98,22 +111,38 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
         settings.get(BroadcastSettings.QUEUE_BYTES), settings.get(BroadcastSettings.QUEUE_COUNT),
         window * settings.get(BroadcastSettings.BATCH_COUNT),
         window * settings.get(BroadcastSettings.BATCH_BYTES));
-    this.learner = new Learner(context, acceptor, configurations, event -> events.accept(event));
+    this.learner = new Learner(
+        context, acceptor, configurations, event -> events.accept(event), () -> receiver.room());
     this.proposer = new BatchProposer(context, consensus, learner, queue);
     this.prepareRetry = new PrepareRetry(context, consensus, learner::decided);
     this.leaderReadIndex = new LeaderReadIndex(
         consensus, learner::decided, VoteDelivery.byAll(settings), event -> events.accept(event));
     this.marks = new AcceptedMarks(queue, event -> events.accept(event));
     int catchUpBytes = Math.toIntExact(settings.get(BroadcastSettings.CATCH_UP_BYTES));
-    this.catchUp =
-        new CatchUpClient(context, snapshots, catchUpBytes, learner::decided, learner::install);
+    this.catchUp = new CatchUpClient(context, snapshots, catchUpBytes, learner::wantsAfter,
+        (last, then) -> receiver.prepare(last, then), this::install);
     this.server = new CatchUpServer(
         context, snapshots, learner.log(), this::highestDecidedBallot, catchUpBytes);
   }
 
   @Override
-  public void onEvent(Consumer<BroadcastEvent> receiver) {
-    events = receiver;
+  public void onEvent(Consumer<BroadcastEvent> listener) {
+    events = listener;
+  }
+
+  @Override
+  public void deliverTo(Receiver machine) {
+    receiver = machine;
+  }
+
+  /** If the state machine cannot restore the snapshot, the journal must be as it was before. */
+  private void install(InstanceId last, Runnable then) {
+    receiver.restore(last, () -> {
+      if (learner.delivered().before(last)) {
+        learner.install(last);
+      }
+      then.run();
+    });
   }
 
   @Override
@@ -141,6 +170,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private void tick() {
     report();
     if (duty.keepsLog()) {
+      if (learner.lacksUndelivered()) {
+        catchUp.behind(learner.decided(), Optional.empty());
+      }
       catchUp.tick();
     }
     server.tick();
@@ -366,10 +398,10 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   private void onFetched(NodeId from, Decisions decisions) {
     learningFrom(decisions.ballot());
-    InstanceId before = learner.decided();
+    InstanceId before = learner.wantsAfter();
     learner.learn(decisions.first(), decisions.values());
     learned();
-    catchUp.onDecisions(from, decisions, before.before(learner.decided()));
+    catchUp.onDecisions(from, decisions, before.before(learner.wantsAfter()));
   }
 
   @Override
@@ -469,7 +501,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public void onValuesRelayed() {
-    catchUp.onValuesRelayed();
+    if (!learner.lacksUndelivered()) {
+      catchUp.onValuesRelayed();
+    }
   }
 
   @Override
@@ -494,7 +528,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       }
     }
     learner.endOfTurn();
-    learner.log().shrinkTo(snapshots.logMemory());
+    learner.shrinkTo(snapshots.logMemory(), isAtPeer);
   }
 
   /** If no caller waits for the decision, the next proposal will probably report it soon. */

@@ -35,11 +35,13 @@ class CatchUpClientTest {
   private final List<InstanceId> installed = new ArrayList<>();
   private InstanceId decided = InstanceId.NONE;
   private final CatchUpClient catchUp = new CatchUpClient(
-      harness.context(Settings.DEFAULTS), snapshots, MAX, () -> decided, this::install);
+      harness.context(Settings.DEFAULTS), snapshots, MAX, () -> decided,
+      (last, then) -> then.run(), this::install);
 
-  private void install(InstanceId last) {
+  private void install(InstanceId last, Runnable then) {
     installed.add(last);
     decided = last;
+    then.run();
   }
 
   private void receive(NodeId from, Decisions decisions) {

@@ -36,10 +36,12 @@ class LearnerTest {
   private final FakeAcceptor acceptor = new FakeAcceptor();
   private Delivered delivered = new Delivered(InstanceId.NONE);
 
+  private long room = Integer.MAX_VALUE;
+
   private Learner learner(Settings settings) {
     Learner learner = new Learner(
         harness.context(settings), acceptor, configurations,
-        event -> delivered.accept(event));
+        event -> delivered.accept(event), () -> room);
     return learner;
   }
 
@@ -262,6 +264,41 @@ class LearnerTest {
     learner.endOfTurn();
     harness.forced();
     assertThat(delivered.values()).containsExactly(value(1), large);
+  }
+
+  @Test
+  void withoutRoomItLearnsOnAndDeliversLater() {
+    Learner learner = started(Settings.DEFAULTS);
+    room = 0;
+    learner.learn(at(1), values(1, 2, 3));
+    learner.endOfTurn();
+    assertThat(learner.decided()).isEqualTo(at(3));
+    assertThat(delivered.values()).isEmpty();
+
+    room = Integer.MAX_VALUE;
+    learner.endOfTurn();
+
+    assertThat(delivered.values()).isEqualTo(values(1, 2, 3));
+  }
+
+  @Test
+  void undeliveredValuesLeaveTheMemoryOnlyIfAPeerCanSendThemAgain() {
+    Learner learner = started(Settings.DEFAULTS);
+    room = 0;
+    learner.learn(at(1), values(1, 2, 3));
+    learner.endOfTurn();
+    learner.shrinkTo(0, bytes -> false);
+    assertThat(learner.retained()).isEqualTo(at(1));
+
+    learner.shrinkTo(0, bytes -> true);
+
+    room = Integer.MAX_VALUE;
+    assertThat(learner.wantsAfter()).isEqualTo(InstanceId.NONE);
+    learner.learn(at(1), values(1, 2, 3));
+    learner.endOfTurn();
+
+    assertThat(delivered.values()).isEqualTo(values(1, 2, 3));
+    assertThat(learner.wantsAfter()).isEqualTo(at(3));
   }
 
   @Test

@@ -73,16 +73,11 @@ final class DeletionConsent {
 
   /** On the loop of the replica that is asked. */
   static void answer(HostedReplica replica, long call, Consumer<Answer> reply) {
-    Optional<byte[]> command;
-    try {
-      command = replica.beforeDeletion();
-    } catch (IllegalStateException e) {
-      reply.accept(Calls.answer(call, Answer.Status.REFUSED, e.getMessage() + ". " + FORCE));
-      return;
-    }
-    command.ifPresentOrElse(
+    replica.beforeDeletion(command -> command.ifPresentOrElse(
         bytes -> replica.machine().submit(bytes, outcome -> reply.accept(answer(call, outcome))),
-        () -> reply.accept(Calls.answer(call, Answer.Status.DONE, "")));
+        () -> reply.accept(Calls.answer(call, Answer.Status.DONE, ""))),
+        why -> reply.accept(Calls.answer(call, Answer.Status.REFUSED, why + ". " + FORCE)),
+        late -> reply.accept(Calls.answer(call, Answer.Status.UNKNOWN, late)));
   }
 
   private static Answer answer(long call, Outcome outcome) {

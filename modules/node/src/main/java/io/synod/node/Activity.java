@@ -13,6 +13,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.status.Diagnosis;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
@@ -68,11 +69,8 @@ public final class Activity {
     /** Whether that peer runs, and would have spoken if its last report were outdated. */
     boolean vouchesFor(NodeId peer);
 
-    /** Whether the host of that member, which may be this node, needs seconds for an fsync. */
-    boolean hasSlowDisk(NodeId member);
-
-    /** The same for an almost full disk or heap. */
-    boolean lacksSpace(NodeId member);
+    /** Of the host of that member, which may be this node. An almost full heap counts as full. */
+    MemberFacts.Disk diskOf(NodeId member);
   }
 
   private final Host host;
@@ -280,7 +278,7 @@ public final class Activity {
       return Optional.empty(); // it hears only what a quorum needs it for
     } else if (!eras.current().equals(eras.active())) {
       return Optional.of("era " + eras.current() + " is not active yet");
-    } else if (!log.delivered().equals(log.decided()) || consensus.inFlight() > 0) {
+    } else if (!replication.replica().applied().equals(log.decided()) || consensus.inFlight() > 0) {
       return Optional.of("not all commands are applied");
     } else if (replication.replica().notes().isUnderWay()) {
       return Optional.of("a note of the state machine is not applied yet");

@@ -6,11 +6,12 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.status.MemberView;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.Unfit;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
 import io.synod.reconfig.goal.Roster;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
-import io.synod.reconfig.rules.Tolerance;
 import io.synod.replication.apply.GoalUpdate;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class GoalRequests {
   }
 
   public MemberGoal.Progress progress() {
-    MemberGoal goal = log.stored().goal();
+    MemberGoal goal = log.stored();
     return new MemberGoal.Progress(
         goal, goal.isNone() || keepsReplica() ? waitsFor() : Optional.of(elsewhere()));
   }
@@ -58,25 +59,27 @@ public final class GoalRequests {
   }
 
   private Optional<String> waitsFor() {
-    MemberGoal goal = log.stored().goal();
+    MemberGoal goal = automatic.goal();
     List<String> gaps = goal.isNone() || !keepsReplica() ? List.of()
-        : new Roster(goal, members.active()).gaps(id -> !isAvailable(id) || automatic.misses(id));
+        : new Roster(goal, members.active()).gaps(this::trouble);
     return gaps.isEmpty() ? Optional.empty() : Optional.of(
         String.join("; ", gaps) + automatic.obstacleToGoal().map(why -> "; " + why).orElse(""));
   }
 
   /** Why no request may make that change. If the log is held up, nobody could end the goal. */
   Optional<String> objection(Configuration wanted) {
-    boolean refused = new Roster(log.stored().goal(), members.active()).isOverruledBy(wanted)
+    boolean refused = new Roster(log.stored(), members.active()).isOverruledBy(wanted)
         && configurations.current().equals(configurations.active())
-        && rules.obstacle(members.active(), this::isAvailable).isEmpty();
+        && rules.obstacle(members.active(), id -> trouble(id).isEmpty()
+            || Fitness.sickDisk(members.factsOf(id)).isPresent()).isEmpty();
     return refused ? Optional.of("the cluster chooses its members by a goal: set another one with"
         + " 'synod members want', or end it with 'synod members want --none'") : Optional.empty();
   }
 
-  private boolean isAvailable(NodeId id) {
-    return Tolerance.isAvailable(members.active(), members.statusOf(id))
-        && !Suspension.of(members.active(), id);
+  private Optional<Unfit> trouble(NodeId id) {
+    return Fitness.forQuorum(members.factsOf(id))
+        .or(() -> Optional.of(Unfit.NO_VOTE).filter(any -> Suspension.of(members.active(), id)))
+        .or(() -> Optional.of(Unfit.SILENT).filter(any -> automatic.misses(id)));
   }
 
   private boolean keepsReplica() {

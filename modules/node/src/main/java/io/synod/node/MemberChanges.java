@@ -4,10 +4,12 @@ import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.event.LayerEventQueue;
 import io.synod.api.format.Formats;
 import io.synod.api.membership.Cancellation;
+import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.ReconfigMessage.PendingChange;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -18,8 +20,10 @@ import io.synod.node.status.MemberView;
 import io.synod.node.status.StatusParts;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
+import io.synod.peers.fitness.ReplicaComparison;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
 import io.synod.reconfig.change.MemberInspection;
+import io.synod.reconfig.change.NodeServices;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.change.ReconfigurationServer;
@@ -40,6 +44,7 @@ public final class MemberChanges {
   private final StoreChecks store;
   private final SettingsAgreement settings;
   private final MemberView members;
+  private final ReplicaComparison comparison;
   private final MemberInspection inspection;
   private final ReconfigurationCoordinator coordinator;
   private final ReconfigurationServer server;
@@ -48,26 +53,29 @@ public final class MemberChanges {
   private final GoalRequests goal;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
-      SettingsAgreement settings, StatusParts health, LayerEventQueue events) {
+      SettingsAgreement settings, StatusParts health, LayerEventQueue events, NodeServices node) {
     this.context = layers.context();
     this.peers = peers;
     this.store = store;
     this.settings = settings;
     this.members = health.members();
+    this.comparison = node.comparison();
     Formats formats = replication.formats();
     this.inspection = new MemberInspection(context, settings.rules(), peers.eras(), formats);
     this.coordinator = new ReconfigurationCoordinator(
-        context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind, formats);
+        context, layers, peers.eras(), inspection, node, formats);
     this.client =
         new ReconfigurationClient(context, layers.configurations(), layers.election(),
             layers.broadcast(), peers.eras(), health.diagnosis()::problem);
     GoalUpdate goals = replication.replica().goal();
     this.automatic = new AutomaticReconfigurer(
-        context, layers, peers.eras(), coordinator, peers.detector(), goals.stored()::goal);
+        context, layers, peers.eras(), coordinator, members,
+        // A state machine that lags may have yet to apply a later goal.
+        () -> replication.replica().reports().lags(context.self())
+            ? MemberGoal.NONE : goals.stored());
     this.goal = new GoalRequests(layers, goals, members, settings.rules(), automatic);
     this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
         coordinator, goal::objection);
-    replication.replica().notes().joining(coordinator::wantedReplicas);
     client.onEvent(events.to(changed -> peers.notices().tell()));
   }
 
@@ -98,6 +106,9 @@ public final class MemberChanges {
 
   void onMessage(NodeId from, ReconfigMessage message) {
     if (message instanceof ReconfigMessage.ConfigurationActive m) {
+      if (m.era().equals(Era.ZERO) && store.takesFounders(m.configuration())) {
+        peers.eras().takeFounders(m.configuration()).ifPresent(this::onActivated);
+      }
       peers.eras().onMessage(from, m).ifPresent(this::onActivated);
       settings.onAskedBy(from);
       if (automatic.maySuspendThisNode()) {
@@ -139,7 +150,8 @@ public final class MemberChanges {
         || coordinator.awaitsReports() && peers.eras().contacts(id);
   }
 
-  AutomaticReconfigurer automatic() {
+  /** Changes the members without a request. */
+  public AutomaticReconfigurer automatic() {
     return automatic;
   }
 
@@ -153,11 +165,14 @@ public final class MemberChanges {
     return coordinator;
   }
 
-  /** For a plan: passes what the goal, the other members and the master have against a change. */
+  /** For a plan: passes what the goal, the replicas and the master have against a change. */
   public void objections(Configuration wanted, Consumer<List<String>> then) {
+    List<NodeId> newcomers = wanted.ids().stream()
+        .filter(id -> wanted.mayLead(id) && !members.active().mayLead(id)).toList();
     inspection.check(members.active(), wanted, ofMembers -> coordinator.inspection().check(wanted,
-        ofMaster -> then.accept(Stream.concat(goal.objection(wanted).stream(),
-            Stream.concat(ofMembers.stream(), ofMaster.stream())).toList())));
+        ofMaster -> then.accept(Stream.of(goal.objection(wanted).stream(),
+            comparison.objection(wanted, newcomers).stream(), ofMembers.stream(), ofMaster.stream())
+            .flatMap(each -> each).toList())));
   }
 
   /** Accepts changes at any node. */

@@ -65,16 +65,18 @@ final class MessageCheck {
   private final LocalAcceptor acceptor;
   private final TotalOrderBroadcast broadcast;
   private final IntSupplier format;
+  private final IntSupplier possibleFormat;
   private final long maxCommand;
   private final Map<NodeId, Long> rejected = new TreeMap<>();
   /** The highest n accepted since this node started; 0 before the first one. */
   private long highest;
 
-  /** {@code format} returns the version of the log format. */
+  /** {@code format} is that of the applied log. A peer that is ahead may use a later one. */
   MessageCheck(NodeContext context, ConfigurationSource configurations,
       Function<Configuration, QuorumSystem> quorums, LocalAcceptor acceptor,
-      TotalOrderBroadcast broadcast, IntSupplier format) {
+      TotalOrderBroadcast broadcast, IntSupplier format, IntSupplier possibleFormat) {
     this.format = format;
+    this.possibleFormat = possibleFormat;
     this.context = context;
     this.configurations = configurations;
     this.quorums = quorums;
@@ -181,7 +183,7 @@ final class MessageCheck {
 
   /** Only leaders write the other kinds. */
   private boolean isEntryOfPeers(byte[] entry) {
-    return EntryCheck.isValid(ByteBuffer.wrap(entry), format.getAsInt())
+    return EntryCheck.isValid(ByteBuffer.wrap(entry), possibleFormat.getAsInt())
         && entry[0] != LogEntry.FORMAT && entry[0] != LogEntry.SKIP
         && (entry[0] != LogEntry.TOO_LARGE || LogEntry.isWithdrawal(entry))
         && entry[0] != LogEntry.CLUSTER;

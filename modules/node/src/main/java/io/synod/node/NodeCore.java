@@ -10,7 +10,6 @@ import io.synod.api.event.BroadcastEvent.SnapshotInstalled;
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.event.LayerEventQueue;
 import io.synod.api.format.Feature;
-import io.synod.api.format.Formats;
 import io.synod.api.message.AbdMessage;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -40,7 +39,7 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
 import io.synod.node.leader.CommonElection;
-import io.synod.node.leader.Succession;
+import io.synod.node.leader.Leadership;
 import io.synod.node.leader.Tenure;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.OwnSpace;
@@ -52,11 +51,17 @@ import io.synod.node.status.StatusParts;
 import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.timing.Schedule;
+import io.synod.reconfig.change.NodeServices;
 import io.synod.replication.Replica;
+import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.MachineBusyException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -78,7 +83,7 @@ public final class NodeCore implements MessageHandler {
   private final MemberChanges members;
   private final PluginHost plugins;
   private final LinkWatch links;
-  private final Succession succession;
+  private final Leadership leadership;
   private final Tenure tenure;
   private final NodeState state;
   private final SnapshotSupply supply;
@@ -86,6 +91,7 @@ public final class NodeCore implements MessageHandler {
   private final StatusReport report;
   private final MessageCheck check;
   private final OwnSpace space;
+  private final Optional<Activity> activity;
 
   /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
   public NodeCore(ProtocolStack selected, Surroundings around) {
@@ -95,31 +101,36 @@ public final class NodeCore implements MessageHandler {
     layers = LayerPlugins.seenWith(selected, context, election);
     plugins = PluginHost.of(context);
     links = LinkWatch.ofNode(context);
-    replication =
-        new Replication(layers, detector, questions::hasLostStore, around, questions, plugins);
+    replication = new Replication(layers, detector, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders(), around.network());
+        around.equalAtFounders(), around.network(), () -> leadership().reviewCandidacy());
     peers = Peers.of(
-        layers, detector, around.network(), around.space(), around.passives(), questions);
+        layers, detector, around.network(), around.space(), around.passives(), questions,
+        id -> around.inHost().map(in -> in.host().diskOf(id)).orElse(MemberFacts.Disk.GOOD));
     register = new RegisterMessages(layers, store, peers, around.passives());
     settings = new SettingsAgreement(
         layers, election, replication.formats(), store, detector, around.settings());
-    health = new StatusParts(layers, replica, store, peers, settings, around.passives());
-    members = new MemberChanges(layers, replication, peers, store, settings, health, events);
-    members.coordinator().explainSilenceWith(
-        id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
-    succession = new Succession(layers, plugins, peers,
+    health = new StatusParts(layers, replica, replication.checks(), store, peers, settings,
+        around.passives(), around.inHost().isPresent());
+    leadership = new Leadership(layers, plugins, peers, health.members(),
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
-    tenure = new Tenure(layers, detector, replica::leaderToken);
+    members = new MemberChanges(layers, replication, peers, store, settings, health, events,
+        new NodeServices(health.members(), leadership, replication.checks(),
+            id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id))));
+    tenure = new Tenure(layers, detector, replica.machine()::state);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     supply = new SnapshotSupply(layers, replication, state.snapshots());
-    rebuild = new Rebuild(layers, questions, detector, store);
+    rebuild = new Rebuild(layers, questions, detector, leadership, state::isRestoring);
     report = new StatusReport(layers, replica, replication.checks(), state.snapshots(),
-        health.diagnosis(), store, state::epoch);
+        health, store, state::epoch);
     check = new MessageCheck(layers.context(), layers.configurations(), layers.quorums(),
-        layers.acceptor(), layers.broadcast(), replica::format);
+        layers.acceptor(), layers.broadcast(), replica::format, replication::possibleLevel);
     space = around.space();
+    activity = around.inHost().map(InHost::host).map(host -> {
+      detector.records().vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
+      return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
+    });
     connect();
     collect(health.diagnosis().concerns(), around);
   }
@@ -137,6 +148,7 @@ public final class NodeCore implements MessageHandler {
   private void collect(Concerns concerns, Surroundings around) {
     concerns.warning(replication.checks()::warningOfStates, "the states are equal again", 0);
     concerns.warning(replication.checks()::warningOfResults, "no results are known to differ");
+    concerns.warning(replication.checks()::warningOfOrders, "the orders are equal again", 0);
     concerns.behind(rebuild::problem);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
     peers.absent().reportTo(concerns);
@@ -153,7 +165,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch(); // a long log is applied as it is read
   }
 
-  /** All records are replayed: restores the newest snapshot, then takes part. */
+  /** All records are replayed: takes part, while the state machine restores and applies them. */
   public void start(boolean freshStore) {
     settings.checkStore();
     store.cluster().recovered();
@@ -163,11 +175,10 @@ public final class NodeCore implements MessageHandler {
     long epoch = state.nextEpoch();
     members.start();
     startLog(snapshot);
-    layers.election().eligible(false);
-    layers.election().start(epoch);
+    leadership.startElection(epoch);
     store.start(freshStore, epoch);
     settings.start();
-    succession.start();
+    leadership.start();
     health.start();
     everySecond();
     Schedule.WATCH_NODE.repeat(layers.context().timers(), this::everySecond);
@@ -181,6 +192,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     replication.replica().start();
     replication.checks().start();
+    replication.calls().afterLog(settings::restored);
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.
@@ -277,6 +289,7 @@ public final class NodeCore implements MessageHandler {
     members.coordinator().onProgress();
     register.onProgress();
     store.heard(from, progress);
+    peers.notices().onReportOf(from);
   }
 
   private void onCatchUp(NodeId from, BroadcastMessage message) {
@@ -296,12 +309,11 @@ public final class NodeCore implements MessageHandler {
     if (event instanceof Delivered e) {
       state.beforeApply(e.value());
       replication.deliver(e.instance(), e.value());
+      state.afterDelivery();
       store.delivered(e.instance(), e.value());
-      state.snapshots().applied(replication.takeEventBytes());
     } else if (event instanceof SnapshotInstalled e) {
       state.install(e.last(), members::afterRestore);
       layers.broadcast().snapshotRestored();
-      replication.checks().installed(e.last());
       rebuild.installed(e.last());
     } else if (event instanceof ReadIndexAnswered e) {
       e.receiver().accept(e.index());
@@ -318,7 +330,7 @@ public final class NodeCore implements MessageHandler {
   private void onLeader(Optional<NodeId> leader) {
     boolean self = leader.equals(Optional.of(layers.context().self()));
     leader.ifPresent(peers.connected()::leads);
-    leader.ifPresent(succession::onLeader);
+    leader.ifPresent(leadership::onLeader);
     replication.time().leader(self);
     layers.broadcast().lead(self);
     store.serve();
@@ -335,30 +347,40 @@ public final class NodeCore implements MessageHandler {
     if (peers.connected().lacksLeader()) {
       peers.eras().askMaster(events.to(members::onActivated));
     }
+    health.members().check();
+    leadership.check();
     peers.disks().check();
     state.check();
     members.automatic().check();
   }
 
+  /** The broadcast proposes once in a turn. The comments say what must be before or after that. */
   @Override
   public void endOfTurn() {
+    // First what this turn has shown about the members: a suspension or a transfer depends on it.
     peers.alarms().endOfTurn();
     events.dispatch();
+    health.members().endOfTurn();
     members.automatic().endOfTurn();
-    peers.disks().endOfTurn();
+    if (peers.disks().update()) {
+      leadership.check();
+    }
+    // These add entries, which would otherwise wait for the next turn.
     tenure.endOfTurn();
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
-    if (layers.consensus().inFlight() == 0) {
+    if (layers.consensus().inFlight() == 0) { // only now does that mean that nothing waits
       replication.replica().proposesNothing();
     }
+    // These act on the log as this turn leaves it, in any order.
     state.snapshots().endOfTurn();
     register.endOfTurn();
     replication.time().endOfTurn();
     settings.endOfTurn();
+    // The steps above may have decided values. The last two should see them.
     events.dispatch();
     store.cluster().endOfTurn();
-    replication.serveConsumers();
+    replication.consumers().endOfTurn();
   }
 
   /** Whether this node's own vote is known to be no write quorum in its present ballot. */
@@ -377,14 +399,14 @@ public final class NodeCore implements MessageHandler {
     replication.replica().submitFenced(() -> tenure.token().equals(own), command, then);
   }
 
-  /** From now on that host vouches for peers, and tells this node to sleep and wake. */
-  public Activity runsInHost(Activity.Host host) {
-    health.diagnosis().runsInHost();
-    peers.detector().records()
-        .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
-    peers.detector().records().sickDisksFrom(
-        id -> host.hasSlowDisk(id) || host.lacksSpace(id) && peers.disks().wasLastFull(id));
-    return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
+  /** For its host; empty for a single node. */
+  public Optional<Activity> activity() {
+    return activity;
+  }
+
+  /** Whether its store has nothing of any cluster. */
+  public boolean isEmpty() {
+    return store.isEmpty();
   }
 
   /** Whether all peers have recorded the start of this node, and have told it their settings. */
@@ -392,9 +414,18 @@ public final class NodeCore implements MessageHandler {
     return store.isConfirmedByAll() && settings.isComparedWithAll();
   }
 
-  /** As {@code StateMachine.beforeDeletion}. */
-  public Optional<byte[]> beforeDeletion() {
-    return replication.beforeDeletion();
+  /** Asks {@code StateMachine.beforeDeletion}. The other two get the reason for no answer. */
+  public void beforeDeletion(
+      Consumer<Optional<byte[]>> then, Consumer<String> failed, Consumer<String> late) {
+    replication.calls().request("beforeDeletion()",
+        () -> Objects.requireNonNull(layers.machine().beforeDeletion(), "the result is null"), then,
+        thrown -> {
+          if (thrown instanceof MachineBusyException) {
+            late.accept(thrown.getMessage());
+          } else {
+            failed.accept(UserCode.threw("beforeDeletion()", thrown));
+          }
+        });
   }
 
   /** The limits of the replicas, and the comparison of their states. */
@@ -419,7 +450,7 @@ public final class NodeCore implements MessageHandler {
 
   /** Passes why that member should not be stopped now, or nothing if it may, within seconds. */
   public void whyNeeded(NodeId member, Consumer<Optional<String>> then) {
-    new StopCheck(this, peers, member, then).run();
+    new StopCheck(this, peers, health.members(), member, then).run();
   }
 
   /** The leadership as the application sees it. */
@@ -428,8 +459,8 @@ public final class NodeCore implements MessageHandler {
   }
 
   /** Passes leadership on. */
-  public Succession succession() {
-    return succession;
+  public Leadership leadership() {
+    return leadership;
   }
 
   /** The nodes that this one sends to. */
@@ -442,7 +473,7 @@ public final class NodeCore implements MessageHandler {
     return report;
   }
 
-  /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */
+  /** Takes a snapshot now; false if another one is running or decisions are held back. */
   public boolean snapshot(Snapshots.Writing then) {
     return state.snapshots().take(then);
   }
@@ -452,7 +483,7 @@ public final class NodeCore implements MessageHandler {
   }
 
   /** What lower parts ask of parts that are created after them. */
-  private final class Questions implements Peers.Questions, Formats {
+  private final class Questions implements Peers.Questions, Replication.Questions {
     @Override
     public boolean logHas(Feature feature) {
       return replication.formats().logHas(feature);
@@ -484,7 +515,13 @@ public final class NodeCore implements MessageHandler {
       return store.strangers().about(id);
     }
 
-    boolean hasLostStore(Member member) {
+    @Override
+    public List<NodeId> joining() {
+      return members.coordinator().wantedReplicas();
+    }
+
+    @Override
+    public boolean hasLostStore(Member member) {
       return peers.eras().isWithoutVote(member);
     }
 

@@ -3,7 +3,6 @@ package io.synod.node;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
@@ -20,9 +19,11 @@ import io.synod.node.time.LogTime;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
+import io.synod.replication.SnapshotTurns;
+import io.synod.replication.apply.MachineSide;
+import io.synod.replication.apply.MachineSnapshots;
+import io.synod.replication.apply.TokenFloor;
 import io.synod.replication.log.LogDigests;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
 
 /**
@@ -46,6 +47,10 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   private final ActiveConfiguration tracker;
   private final PluginHost plugins;
   private final SettingsAgreement settings;
+  private final MachineSide machine;
+  private final MachineSnapshots views;
+  private final MachineIntake intake;
+  private final SnapshotTurns turns;
   private final SnapshotPolicy policy;
   private final AuxiliaryVotes auxiliaryVotes;
   private long epoch;
@@ -67,7 +72,16 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     this.tracker = tracker;
     this.plugins = plugins;
     this.settings = settings;
+    this.machine = replica.machine();
+    this.views = new MachineSnapshots(context, machine, snapshots);
+    this.intake = new MachineIntake(replication, views);
+    this.turns = replica.snapshotTurns();
     this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
+    broadcast.deliverTo(intake);
+    machine.listen((commands, nanos) -> {
+      policy.spent(nanos);
+      policy.applied(replication.takeEventBytes());
+    });
     this.auxiliaryVotes = new AuxiliaryVotes(layers.context(), layers.configurations(),
         layers.acceptor(), layers.broadcast(), tracker, policy);
   }
@@ -84,7 +98,17 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   void beforeApply(Value value) {
     restoreOnce();
+    intake.awaitRoom();
     policy.applied(value.size());
+  }
+
+  void afterDelivery() {
+    views.delivered(digests);
+  }
+
+  /** Whether the state machine has yet to restore the snapshot of a peer. */
+  boolean isRestoring() {
+    return intake.isRestoring();
   }
 
   /** Replays one record of the journal, in order. */
@@ -104,16 +128,16 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     replica.applyBeyond(Math.max(LEAST_READ_AHEAD, snapshots.logMemory() / 4));
   }
 
-  /** Restores the newest snapshot, if there is one, before the first value is applied. */
+  /** Begins to restore the newest snapshot, if there is one, before the first value is applied. */
   private void restoreOnce() {
     if (!restored) {
       restored = true;
-      snapshots.newest().ifPresent(newest -> snapshots
-          .restoreLatest(content -> firstEras = Optional.of(read(content, newest.last()))));
+      snapshots.newest()
+          .ifPresent(newest -> firstEras = Optional.of(intake.startFrom(newest.last())));
     }
   }
 
-  /** All records are replayed. Returns the last instance of the snapshot that was restored. */
+  /** All records are replayed. Returns the last instance of the snapshot to begin with. */
   InstanceId replayed() {
     restoreOnce();
     firstEras.ifPresent(tracker::restored);
@@ -136,44 +160,51 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   /**
-   * Replaces the state by the snapshot up to {@code last}, which was copied from a peer.
+   * Goes on after the snapshot up to {@code last}, which was copied from a peer.
    *
    * @param restored runs before the checkpoint of that snapshot is written
    */
   void install(InstanceId last, Runnable restored) {
-    snapshots.restoreReceived(content -> {
-      tracker.restored(read(content, last));
-      Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
-          replica.applied(), last);
-    });
+    tracker.restored(intake.install(last));
     restored.run();
-    policy.installed();
-    context.log().info("caught up with a snapshot up to instance " + last);
-  }
-
-  private KnownConfigurations read(InputStream snapshot, InstanceId last) throws IOException {
-    KnownConfigurations eras = replica.restore(snapshot, last, digests);
-    if (snapshot.read() >= 0) {
-      context.log().warn("restore() of the state machine did not read the whole snapshot, so a"
-          + " part of the state may be missing: compare it with snapshot()");
+    if (last.equals(broadcast.decided())) {
+      policy.installed();
+    } else {
+      policy.installedBehind();
     }
-    return eras;
+    afterDelivery();
+    context.log().info("caught up with a snapshot up to instance " + last);
   }
 
   @Override
   public boolean hasGap() {
-    return saved().next().before(broadcast.firstIndex())
+    return broadcast.firstIndex().minus(saved()) > 1
         && !snapshots.archive().has(saved().next());
   }
 
   @Override
   public boolean quiet() {
-    return replica.applied().equals(broadcast.decided());
+    return !replica.waitsForSkip() && !isRestoring();
+  }
+
+  @Override
+  public InstanceId position() {
+    return broadcast.decided();
   }
 
   @Override
   public InstanceId applied() {
-    return replica.applied();
+    return machine.applied();
+  }
+
+  @Override
+  public boolean isOwnTurn(long overdue) {
+    return turns.mayBegin(overdue);
+  }
+
+  @Override
+  public void takesSnapshot(boolean now) {
+    turns.takesSnapshot(now);
   }
 
   @Override
@@ -183,7 +214,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     return acceptor.checkpoint(new LocalAcceptor.CheckpointContext(
         epoch, store.isFirstStore(), store.seenStores(),
         configurations.eras(),
-        broadcast.highestDecidedBallot(), replica.applied()));
+        broadcast.highestDecidedBallot(), position()));
   }
 
   @Override
@@ -194,18 +225,26 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   @Override
-  public SnapshotContent content() {
-    return content(configurations.asOfSnapshot());
+  public void capture(boolean isWritten, MachineSnapshots.Capture then) {
+    views.capture(
+        new MachineSnapshots.Wanted(position(), configurations.asOfSnapshot(), isWritten, then),
+        digests);
   }
 
-  /** The first snapshot of a new cluster, which has these eras. */
+  @Override
+  public void release(SnapshotContent content) {
+    views.release(content);
+  }
+
+  /** The snapshot of a node that does not run. */
+  SnapshotContent content() {
+    return views.takeNow(configurations.asOfSnapshot(), digests);
+  }
+
+  /** The same as the first snapshot of a new cluster, which has these eras. */
   SnapshotContent contentOfNewCluster(KnownConfigurations known) {
-    replica.beginCluster();
-    return content(known);
-  }
-
-  private SnapshotContent content(KnownConfigurations known) {
-    return replica.snapshot(known, digests);
+    machine.beginCluster(context.clock().wallMillis(), context.settings().get(TokenFloor.FIRST));
+    return views.takeNow(known, digests);
   }
 
   @Override
@@ -220,6 +259,6 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public long deletions() {
-    return replica.deletions();
+    return machine.state().deletions();
   }
 }

@@ -9,16 +9,15 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import io.synod.node.store.StoreChecks;
+import io.synod.node.leader.Leadership;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.PeriodicTask;
 import io.synod.peers.timing.Schedule;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -37,7 +36,8 @@ public final class Rebuild {
   private final ProtocolStack layers;
   private final Formats formats;
   private final FailureDetector detector;
-  private final StoreChecks store;
+  private final Leadership leadership;
+  private final BooleanSupplier isRestoring;
   private final PeriodicTask watching;
   /** Null unless this replica is being rebuilt. */
   private Attempt attempt;
@@ -59,12 +59,14 @@ public final class Rebuild {
     }
   }
 
-  Rebuild(ProtocolStack layers, Formats formats, FailureDetector detector, StoreChecks store) {
+  Rebuild(ProtocolStack layers, Formats formats, FailureDetector detector, Leadership leadership,
+      BooleanSupplier isRestoring) {
+    this.isRestoring = isRestoring;
+    this.leadership = leadership;
     this.context = layers.context();
     this.layers = layers;
     this.formats = formats;
     this.detector = detector;
-    this.store = store;
     this.watching = Schedule.WATCH_REBUILD.asLongAs(this::isBusy, context.timers(), this::tick);
   }
 
@@ -95,7 +97,7 @@ public final class Rebuild {
   }
 
   private void tick() {
-    if (!isBusy()) {
+    if (!isBusy() || isRestoring.getAsBoolean()) { // the copy is complete
       return;
     }
     Optional<String> obstacle = wrongMember(attempt.source).or(this::unfitSource).or(this::advance);
@@ -121,16 +123,12 @@ public final class Rebuild {
 
   /** Takes the next step, or says what hinders it. */
   private Optional<String> advance() {
-    Set<NodeId> candidates = layers.election().candidates();
-    if (leads()) {
-      candidates.stream().min(Comparator.comparing(id -> !id.equals(attempt.source)))
-          .ifPresent(layers.election()::transferTo);
-    }
+    leadership.set(Leadership.Reason.REBUILDING, true);
     if (leads() || layers.election().leader().isEmpty()) {
       return Optional.of("another member must lead meanwhile, and none does");
     } else if (!attempt.isCopying) {
       attempt.isCopying = layers.broadcast().continueFromSnapshotOf(Optional.of(attempt.source));
-      store.standAside(attempt.isCopying);
+      leadership.set(Leadership.Reason.COPYING, attempt.isCopying);
     }
     return attempt.isCopying ? Optional.empty()
         : Optional.of("it is copying another snapshot, or its broadcast plugin cannot do this");
@@ -172,8 +170,9 @@ public final class Rebuild {
     attempt = null;
     if (ended.isCopying) {
       layers.broadcast().continueFromSnapshotOf(Optional.empty());
-      store.standAside(false);
     }
+    leadership.set(Leadership.Reason.REBUILDING, false);
+    leadership.set(Leadership.Reason.COPYING, false);
     return ended;
   }
 

@@ -27,7 +27,6 @@ final class RegisterMessages {
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
   private final ChainMember chain;
-  private final CarriedDecisions decisions;
 
   RegisterMessages(ProtocolStack layers, StoreChecks store, Peers peers,
       PassiveAcceptors passives) {
@@ -41,7 +40,6 @@ final class RegisterMessages {
     this.durablePrefix = new DurablePrefix(layers.context(), layers.configurations(),
         layers.broadcast(), peers, passives);
     this.chain = new ChainMember(layers.context(), layers.acceptor(), layers.broadcast());
-    this.decisions = new CarriedDecisions(layers.context(), acceptor, broadcast);
     layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
   }
 
@@ -72,14 +70,13 @@ final class RegisterMessages {
   }
 
   private void answer(NodeId from, Request request) {
-    decisions.pass();
     if (request instanceof Accept accept) {
       durablePrefix.beforeVotes(from, accept.ballot(), accept.first(), accept.decided());
     }
     acceptor.onRequest(from, request);
     consensus.onBallotSeen(acceptor.promised());
     if (request instanceof Accept accept) {
-      decisions.of(from, accept);
+      broadcast.onDecisions(from, accept.ballot(), accept.decided());
     }
   }
 
@@ -102,7 +99,6 @@ final class RegisterMessages {
   }
 
   void endOfTurn() {
-    decisions.endOfTurn();
     durablePrefix.endOfTurn();
   }
 }

@@ -7,11 +7,13 @@ import io.synod.api.format.Formats;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.BroadcastMessage.SnapshotOffer;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.model.ClusterId;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -19,25 +21,33 @@ import io.synod.api.model.Value;
 import io.synod.api.node.OpenWork;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import io.synod.api.replication.StateMachine;
+import io.synod.api.replication.Limits;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.time.LogTime;
 import io.synod.peers.liveness.FailureDetector;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.EnclosingNode;
 import io.synod.replication.ForwardedDeletions;
 import io.synod.replication.Replica;
 import io.synod.replication.apply.LimitsUpdate;
-import io.synod.replication.apply.UserCode;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.feed.AppliedLog;
-import io.synod.replication.feed.LogFeed;
+import io.synod.replication.feed.Consumers;
+import io.synod.replication.feed.FeedCopy;
+import io.synod.replication.feed.FeedSupply;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
-import io.synod.replication.verify.ComparisonBudget;
+import io.synod.replication.machine.MachineCalls;
+import io.synod.replication.machine.MachineRunner;
 import io.synod.replication.verify.DivergenceChecks;
 import io.synod.replication.verify.StateVerifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /**
  * The replicated state machine of a node, with the format, the time and the digests of its log.
@@ -47,48 +57,51 @@ public final class Replication {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final LogDigests digests;
-  private final StateMachine machine;
+  private final MachineSide machine;
   private final Replica replica;
   private final AppliedLog applied;
-  private final LogFeed feed;
+  private final Consumers consumers;
+  private final FeedSupply feedSupply;
+  private final FeedCopy feedCopy;
   private final DivergenceChecks checks;
   private final PeerFormats formats;
   private final LogFormatUpgrade upgrade;
   private final LogTime time;
   private final ForwardedDeletions deletions;
 
-  /** {@code hasLostStore} says whether a member has started with a new store. */
-  Replication(ProtocolStack layers, FailureDetector peers, Predicate<Member> hasLostStore,
-      Surroundings around, Formats ofNode, PluginServices plugins) {
-    this.context = layers.context();
-    this.broadcast = layers.broadcast();
-    this.machine = layers.machine();
-    this.digests = new LogDigests(layers.context().settings());
-    this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
-        () -> time().nowMillis(), layers.configurations()::learners, ofNode, peers);
-    this.applied = new AppliedLog(
-        layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
-    this.deletions = new ForwardedDeletions(layers.machine());
-    this.feed = replica.feed(applied);
-    this.checks =
-        replica.divergenceChecks(layers.snapshots(), plugins.records(DivergenceChecks.RECORDS));
-    this.formats = new PeerFormats(context, replica::format);
-    this.upgrade = new LogFormatUpgrade(context, layers.configurations()::eras, broadcast,
-        new OwnLog(replica, layers), formats, around.hostsLevel());
-    this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
-    replica.countDeletionsWhile(layers.snapshots()::isDiskFull);
-    replica.limits().refusalReason(around.refusedLimits());
-    around.hostsLevel().ifPresent(any -> replica.goal().stored().belongsToGroup());
-    replica.holdFirstReadsWhile(time::isMissingInLog);
-    replica.notes().expectedOf(
-        peer -> !peers.isSilent(peer) && !formats.peerLacks(peer, Feature.VERSION_NOTES));
-    layers.broadcast().timeFrom(time);
-    layers.broadcast().keepLogWhile(replica::waitsForSkip);
+  /** What the parts of the node above the replica know. The answers change nothing. */
+  interface Questions extends Formats {
+    /** Whether that member has started with a new store. */
+    boolean hasLostStore(Member member);
+
+    /** As {@link EnclosingNode#joining}. */
+    List<NodeId> joining();
   }
 
-  /** From now on, the states are compared in the time that all replicas of a host share. */
-  public void compareWithin(ComparisonBudget budget) {
-    checks.runsInHost(budget);
+  Replication(ProtocolStack layers, FailureDetector peers, Surroundings around, Questions node,
+      PluginServices plugins) {
+    this.context = layers.context();
+    this.broadcast = layers.broadcast();
+    this.digests = new LogDigests(layers.context().settings());
+    this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
+        new Enclosing(layers, peers, around, node), node, peers);
+    this.machine = replica.machine();
+    this.applied = new AppliedLog(
+        layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
+    this.deletions = new ForwardedDeletions(machine);
+    this.consumers = replica.feed(applied);
+    this.checks = replica.divergenceChecks(layers.snapshots(),
+        plugins.records(DivergenceChecks.RECORDS), around.inHost().map(InHost::comparisons));
+    this.formats = new PeerFormats(context, replica::format);
+    this.feedSupply = new FeedSupply(context.effects(), applied);
+    this.feedCopy = new FeedCopy(context, applied, formats,
+        () -> layers.configurations().learners().stream().filter(peers::hears).toList());
+    this.upgrade = new LogFormatUpgrade(context, layers.configurations()::eras, broadcast,
+        new OwnLog(replica, layers), formats, around.inHost().map(InHost::level));
+    this.time = new LogTime(layers, machine, replica::timeMillis, node::hasLostStore);
+    around.inHost().ifPresent(any -> replica.goal().belongsToGroup());
+    layers.broadcast().timeFrom(time);
+    layers.broadcast().keepLogWhile(replica::waitsForSkip);
   }
 
   void deliver(InstanceId instance, Value value) {
@@ -101,9 +114,8 @@ public final class Replication {
     if (!space.hasRoomForForwarded()) {
       replica.onForward(from, forward, command -> false);
     } else if (isFull) {
-      deletions.findIn(forward.entries());
-      replica.onForward(from, forward,
-          command -> deletions.need(command) && space.takeFromReserve(command.length));
+      deletions.findIn(forward.entries(), () -> replica.onForward(from, forward,
+          command -> deletions.need(command) && space.takeFromReserve(command.length)));
     } else {
       replica.onForward(from, forward, command -> true);
     }
@@ -124,6 +136,10 @@ public final class Replication {
       upgrade.onMessage(from, m);
     } else if (message instanceof ReplicationMessage.RaiseLevel m) {
       upgrade.onRequest(m.level());
+    } else if (message instanceof ReplicationMessage.FetchFeed m) {
+      feedSupply.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.FeedPart m) {
+      feedCopy.onPart(from, m);
     } else {
       replica.onMessage(from, message);
     }
@@ -144,6 +160,8 @@ public final class Replication {
       replica.tellSkipped(from, m.from());
     } else if (message instanceof NodeProgress m) {
       replica.tellSkipped(from, m.decided().next());
+    } else if (message instanceof SnapshotOffer) {
+      feedCopy.offeredBy(from);
     }
   }
 
@@ -152,29 +170,40 @@ public final class Replication {
     replica.endOfTurn();
   }
 
-  /** Answers those who follow the log, when all values of this turn are applied. */
-  void serveConsumers() {
-    feed.endOfTurn();
-    applied.shrink();
+  FeedCopy feedCopy() {
+    return feedCopy;
   }
 
-  Optional<byte[]> beforeDeletion() {
-    return UserCode.beforeDeletion(machine);
+  Consumers consumers() {
+    return consumers;
   }
 
-  /** Throws what the state machine throws. */
-  public OpenWork openWork() {
-    return machine.openWork(time.nowMillis()).and(feed.openWork());
+  /** The way to the state machine, for those who have a question of their own. */
+  public MachineCalls calls() {
+    return machine.calls();
+  }
+
+  /** {@code failed} gets what the state machine throws, or a time-out. */
+  public void openWork(Consumer<OpenWork> then, Consumer<Throwable> failed) {
+    long nowMillis = time.nowMillis();
+    calls().request("openWork()",
+        () -> Objects.requireNonNull(machine.applier().machine().openWork(nowMillis)),
+        work -> then.accept(work.and(consumers.openWork())), failed);
+  }
+
+  /** As {@link Replica#drain}. */
+  public boolean drain() {
+    return replica.drain();
+  }
+
+  /** As {@link Replica#rejectUnsent}. */
+  public void rejectUnsent() {
+    replica.rejectUnsent();
   }
 
   /** As {@link Replica#waitingBytes}. */
   public long waitingBytes() {
     return replica.waitingBytes();
-  }
-
-  /** Whether a full disk takes that command. */
-  public boolean freesSpace(byte[] command) {
-    return replica.freesSpace(command);
   }
 
   /** The size of the events since the last call. */
@@ -197,9 +226,9 @@ public final class Replication {
     return checks;
   }
 
-  /** The position of the command that is being applied; for a thread that watches the loop. */
+  /** The position of the command that is being applied; for a thread that watches that. */
   public Optional<String> applying() {
-    return replica.applying();
+    return machine.applier().applying();
   }
 
   Replica replica() {
@@ -224,12 +253,83 @@ public final class Replication {
     return replica.format();
   }
 
+  /** The highest one of which a peer may know. */
+  int possibleLevel() {
+    return machine.applied().before(broadcast.decided()) ? Feature.HIGHEST_LEVEL : level();
+  }
+
   PeerFormats formats() {
     return formats;
   }
 
   LogTime time() {
     return time;
+  }
+
+  private final class Enclosing implements EnclosingNode {
+    private final ProtocolStack layers;
+    private final FailureDetector peers;
+    private final Surroundings around;
+    private final Questions node;
+
+    Enclosing(ProtocolStack layers, FailureDetector peers, Surroundings around, Questions node) {
+      this.layers = layers;
+      this.peers = peers;
+      this.around = around;
+      this.node = node;
+    }
+
+    @Override
+    public long nowMillis() {
+      return time.nowMillis();
+    }
+
+    @Override
+    public boolean isTimeMissing() {
+      return time.isMissingInLog();
+    }
+
+    @Override
+    public boolean isDiskFull() {
+      return layers.snapshots().isDiskFull();
+    }
+
+    @Override
+    public Collection<NodeId> replicas() {
+      return layers.configurations().learners();
+    }
+
+    @Override
+    public Collection<NodeId> voters() {
+      Configuration active = layers.configurations().activeConfiguration();
+      return active.learners().stream()
+          .filter(id -> active.mayLead(id) || Suspension.of(active, id)).toList();
+    }
+
+    @Override
+    public Collection<NodeId> joining() {
+      return node.joining();
+    }
+
+    @Override
+    public boolean sendsNotes(NodeId peer) {
+      return !peers.isSilent(peer) && !formats.peerLacks(peer, Feature.VERSION_NOTES);
+    }
+
+    @Override
+    public Optional<String> refusal(Limits limits) {
+      return around.refusedLimits().apply(limits);
+    }
+
+    @Override
+    public long logMemory() {
+      return layers.snapshots().logMemory();
+    }
+
+    @Override
+    public MachineRunner runner() {
+      return around.runner();
+    }
   }
 
   private record OwnLog(Replica replica, ProtocolStack layers) implements LogFormatUpgrade.Log {
@@ -246,8 +346,9 @@ public final class Replication {
     @Override
     public boolean isComplete() {
       TotalOrderBroadcast log = layers.broadcast();
-      return log.decided().equals(replica.applied()) && layers.consensus().inFlight() == 0
-          || log.leadingSince().filter(first -> !replica.applied().before(first)).isPresent();
+      return replica.knowsOrigin()
+          && (log.decided().equals(replica.applied()) && layers.consensus().inFlight() == 0
+              || log.leadingSince().filter(first -> !replica.applied().before(first)).isPresent());
     }
   }
 }

@@ -16,17 +16,16 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.verify.DivergenceChecks;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides which snapshots the peers of this replica get: a new one for a {@link Rebuild}, and none
- * that differs from the state of a majority. It stands before the broadcast, so that the rule holds
- * for each plugin. Loop thread only.
+ * Decides which snapshots the peers of this replica get: a new one for a {@link Rebuild}, and for a
+ * catch-up none that differs from the state of a majority: only an operator can tell that a
+ * minority is right. It stands before the broadcast, so that the rule holds for each plugin. Loop
+ * thread only.
  */
 final class SnapshotSupply {
-  private final ProtocolStack layers;
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final Snapshots snapshots;
@@ -34,9 +33,10 @@ final class SnapshotSupply {
   private final DivergenceChecks checks;
   private final SnapshotPolicy policy;
   private final Set<NodeId> refused = new TreeSet<>();
+  /** The peers whose last request was that of a rebuild. */
+  private final Set<NodeId> rebuilding = new TreeSet<>();
 
   SnapshotSupply(ProtocolStack layers, Replication replication, SnapshotPolicy policy) {
-    this.layers = layers;
     this.context = layers.context();
     this.broadcast = layers.broadcast();
     this.snapshots = layers.snapshots();
@@ -47,44 +47,37 @@ final class SnapshotSupply {
 
   /** Whether the broadcast may answer. A peer that gets no answer asks another one. */
   boolean admits(NodeId from, BroadcastMessage message) {
+    if (message instanceof FetchSnapshot) {
+      rebuilding.add(from);
+    } else if (message instanceof FetchDecisions) {
+      rebuilding.remove(from);
+    }
     if (message instanceof FetchSnapshotChunk m) {
-      return checks.isSound(m.last());
+      return checks.isSound(m.last()) || rebuilding.contains(from);
     } else if (message instanceof FetchDecisions m && !checks.isSound(newest())
-        && m.from().before(broadcast.firstIndex()) && !snapshots.archive().has(m.from())) {
+        && needsSnapshot(m.from())) {
       if (refused.add(from)) {
         context.log().warn(from + " needs a snapshot, and must get it from another replica: that"
             + " of this one differs from the state of a majority");
       }
-      giveWayFor(from);
       return false;
     } else if (message instanceof FetchSnapshot m
-        && !(m.after().before(newest()) && checks.isSound(newest()))) {
+        && !(m.after().before(newest()) && (checks.isSound(newest()) || isOutvoted()))) {
       prepare(from, m.after());
       return false;
     }
     return true;
   }
 
-  /** A node that joins hears only from the leader, so it cannot ask another replica. */
-  private void giveWayFor(NodeId peer) {
-    List<NodeId> candidates = layers.election().candidates().stream().sorted().toList();
-    if (broadcast.leading() && isOutvoted() && !candidates.isEmpty()
-        && !layers.configurations().learners().contains(peer)) {
-      NodeId successor = candidates.get(context.random().nextInt(candidates.size()));
-      context.log().info("handing leadership to " + successor + ", because " + peer
-          + " needs a snapshot, and the state of this replica differs from that of a majority");
-      layers.election().transferTo(successor);
-    }
+  private boolean needsSnapshot(InstanceId wanted) {
+    return wanted.equals(InstanceId.FIRST) && snapshots.newest().isPresent()
+        || wanted.before(broadcast.firstIndex()) && !snapshots.archive().has(wanted);
   }
 
   /** The peer repeats its request. A snapshot is known by its instance, so it needs a later one. */
   private void prepare(NodeId peer, InstanceId after) {
-    if (isOutvoted()) {
-      tell(peer, "its state differs from that of a majority. Name a replica of that majority");
-      return;
-    }
     tell(peer, "");
-    if (!after.before(replica.applied())) {
+    if (!after.before(replica.machine().handed())) {
       replica.advanceLog();
       return;
     }

@@ -1,14 +1,15 @@
 package io.synod.node;
 
-import io.synod.api.membership.DiskState;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.Peers;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.Unfit;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.rules.Suspension;
@@ -33,21 +34,22 @@ final class StopCheck {
 
   private final NodeCore core;
   private final Peers peers;
+  private final MemberFacts.Source facts;
   private final NodeContext context;
   private final NodeId leaving;
   private final Consumer<Optional<String>> then;
   /** Reports that arrive earlier may have been on their way before the question. */
   private final long begin;
-  private final InstanceId decided;
 
-  StopCheck(NodeCore core, Peers peers, NodeId leaving, Consumer<Optional<String>> then) {
+  StopCheck(NodeCore core, Peers peers, MemberFacts.Source facts, NodeId leaving,
+      Consumer<Optional<String>> then) {
+    this.facts = facts;
     this.core = core;
     this.peers = peers;
     this.context = core.layers().context();
     this.leaving = leaving;
     this.then = then;
     this.begin = context.clock().nanos() + Durations.REPORT;
-    this.decided = core.layers().broadcast().decided();
   }
 
   void run() {
@@ -59,10 +61,11 @@ final class StopCheck {
     }
     Configuration active = members.configuration();
     Tolerance tolerance = core.members().coordinator().rules().tolerance(active);
-    Map<NodeId, String> unfit = new TreeMap<>();
-    members.memberStatuses().stream()
-        .filter(other -> tolerance.members().contains(other.id()) && !other.id().equals(leaving))
-        .forEach(other -> flaw(active, other).ifPresent(flaw -> unfit.put(other.id(), flaw)));
+    Map<NodeId, Unfit> unfit = new TreeMap<>();
+    // A member that is still to catch up would hold up the first commands.
+    tolerance.members().stream().filter(id -> !id.equals(leaving)).forEach(
+        id -> Fitness.toVote(facts.factsSince(id, context.clock().nanos() - begin))
+            .ifPresent(reason -> unfit.put(id, reason)));
     Set<NodeId> failed = new TreeSet<>(unfit.keySet());
     failed.add(leaving);
     if (tolerance.survives(failed)) {
@@ -71,7 +74,7 @@ final class StopCheck {
       then.accept(Optional.of(whyIndispensable(active)));
     } else if (context.clock().nanos() - begin >= GIVE_UP_NANOS) {
       then.accept(Optional.of("the others cannot go on without it, because " + unfit.entrySet()
-          .stream().map(each -> each.getKey() + " " + each.getValue())
+          .stream().map(each -> each.getKey() + " " + each.getValue().text())
           .collect(Collectors.joining(", and ")) + ". Wait for them, or repair them first"));
     } else {
       unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
@@ -90,21 +93,6 @@ final class StopCheck {
     }
     return core.report().status().problem().map(problem ->
         context.self() + " is not ready, and so cannot tell; another member may: " + problem);
-  }
-
-  private Optional<String> flaw(Configuration active, MemberStatus member) {
-    NodeId id = member.id();
-    if (!peers.detector().hasReportedSince(id, context.clock().nanos() - begin)) {
-      return Optional.of("does not answer");
-    } else if (!Tolerance.isAvailable(active, member)
-        || active.member(id).filter(core.members()::isWithoutVote).isPresent()) {
-      return Optional.of("has no vote");
-    } else if (member.disk() == DiskState.FULL) {
-      return Optional.of("has a full disk");
-    }
-    boolean behind = active.learners().contains(id)
-        && member.decided().orElse(InstanceId.NONE).before(decided);
-    return behind ? Optional.of("has not caught up") : Optional.empty();
   }
 
   private static String whyIndispensable(Configuration active) {

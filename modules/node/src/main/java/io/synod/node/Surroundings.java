@@ -6,8 +6,8 @@ import io.synod.node.finding.Concerns;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.settings.NodeSettings;
+import io.synod.replication.machine.MachineRunner;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,41 +20,46 @@ import java.util.function.Function;
  * @param equalAtFounders further settings that the first members must share, by key
  * @param refusedLimits says why this node cannot work with certain limits, and what to do
  * @param concerns adds the problems and warnings of the process to those of the node
- * @param hostsLevel for a replica in a host: the level of the cluster when it starts
+ * @param inHost empty for a single node
  */
 public record Surroundings(
     PeerNetwork network, OwnSpace space, PassiveAcceptors passives, Optional<NodeSettings> settings,
     SortedMap<String, String> equalAtFounders, Function<Limits, Optional<String>> refusedLimits,
-    Consumer<Concerns> concerns, OptionalInt hostsLevel) {
+    Consumer<Concerns> concerns, Optional<InHost> inHost, MachineRunner runner) {
   /** For a node that has nothing but its layers. */
   public static Surroundings none() {
     return new Surroundings(PeerNetwork.BY_ID, OwnSpace.ENOUGH, PassiveAcceptors.NONE,
         Optional.empty(), new TreeMap<>(), limits -> Optional.empty(), concerns -> {},
-        OptionalInt.empty());
+        Optional.empty(), MachineRunner.AT_ONCE);
   }
 
   public Surroundings with(PeerNetwork other) {
     return new Surroundings(
-        other, space, passives, settings, equalAtFounders, refusedLimits, concerns, hostsLevel);
+        other, space, passives, settings, equalAtFounders, refusedLimits, concerns, inHost, runner);
   }
 
   public Surroundings with(OwnSpace other) {
-    return new Surroundings(
-        network, other, passives, settings, equalAtFounders, refusedLimits, concerns, hostsLevel);
+    return new Surroundings(network, other, passives, settings, equalAtFounders, refusedLimits,
+        concerns, inHost, runner);
   }
 
   public Surroundings with(PassiveAcceptors other) {
     return new Surroundings(
-        network, space, other, settings, equalAtFounders, refusedLimits, concerns, hostsLevel);
+        network, space, other, settings, equalAtFounders, refusedLimits, concerns, inHost, runner);
   }
 
   public Surroundings with(NodeSettings own) {
     return new Surroundings(network, space, passives, Optional.of(own), equalAtFounders,
-        refusedLimits, concerns, hostsLevel);
+        refusedLimits, concerns, inHost, runner);
   }
 
-  public Surroundings inHostsAt(int level) {
+  public Surroundings with(InHost host) {
     return new Surroundings(network, space, passives, settings, equalAtFounders, refusedLimits,
-        concerns, OptionalInt.of(level));
+        concerns, Optional.of(host), runner);
+  }
+
+  public Surroundings with(MachineRunner other) {
+    return new Surroundings(network, space, passives, settings, equalAtFounders, refusedLimits,
+        concerns, inHost, other);
   }
 }

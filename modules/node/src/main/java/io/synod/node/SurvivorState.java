@@ -1,6 +1,7 @@
 package io.synod.node;
 
 import io.synod.api.event.BroadcastEvent.Delivered;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -53,7 +54,7 @@ public final class SurvivorState {
 
   /** Before the first record, for a store of a host. */
   public void belongsToGroup() {
-    core.replication().replica().goal().stored().belongsToGroup();
+    core.replication().replica().goal().belongsToGroup();
   }
 
   /**
@@ -84,9 +85,17 @@ public final class SurvivorState {
     return applyAll(votes);
   }
 
+  /**
+   * Instead of {@link #replay}, for an empty store whose state machine is filled. A snapshot needs
+   * an instance, and no replica may find a log that begins before it.
+   */
+  public Found replayNothing() {
+    return replay(List.of(new Vote(InstanceId.FIRST, Ballot.BOTTOM, Value.SKIP)));
+  }
+
   private Found applyAll(List<Vote> votes) {
     InstanceId decided = layers.broadcast().decided();
-    InstanceId applied = core.state().applied();
+    InstanceId applied = core.machine().applied();
     Invariant.check(applied.equals(decided), "applied up to %s of %s", applied, decided);
     Map<InstanceId, Value> voted = new TreeMap<>();
     for (Vote vote : votes) {

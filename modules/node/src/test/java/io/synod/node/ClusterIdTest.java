@@ -11,6 +11,8 @@ import io.synod.api.membership.Seat;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.message.StoreCheckMessage.RecordStart;
+import io.synod.api.message.StoreCheckMessage.SettingsEqual;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -44,6 +46,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +62,7 @@ class ClusterIdTest {
   private Configuration founders = LayerHarness.THREE;
   /** With 3, the nodes take each other for an earlier release, and so decide no id. */
   private int format = Feature.HIGHEST_LEVEL;
+  private BiPredicate<NodeId, LayerHarness.Sent> lost = (from, sent) -> false;
 
   private final class Node implements PeerNetwork {
     private final NodeId id;
@@ -137,7 +141,7 @@ class ClusterIdTest {
         Node to = running.get(sent.to().name());
         Message message = sent.message() instanceof LogFormat told
             ? new LogFormat(format, told.asks()) : sent.message();
-        if (to != null) {
+        if (to != null && !lost.test(id, sent)) {
           to.core.onMessage(
               id, Labeled.receivedBy(to.cluster(), Labeled.sentBy(cluster(), message)));
         }
@@ -221,6 +225,26 @@ class ClusterIdTest {
     assertThat(node("n1").cluster()).isEqualTo(ClusterId.NONE);
     format = 4;
     run(2_000);
+    assertOneId();
+  }
+
+  @Test
+  void anAuxiliaryWithoutAnIdStillKnowsItsLeaderAfterARestart() {
+    format = 3;
+    List<Member> members = new ArrayList<>(founders.members());
+    NodeId auxiliary = NodeId.of("n4");
+    Member fourth = Member.initial("n4", "n4:1");
+    members.add(new Member(auxiliary, fourth.incarnation(), fourth.acceptor(), Role.AUXILIARY));
+    founders = new Configuration(members, "cheap");
+    lost = (from, sent) -> from.equals(LayerHarness.N1) && sent.to().equals(auxiliary)
+        && (sent.message() instanceof SettingsEqual || sent.message() instanceof RecordStart);
+    found(1);
+
+    lost = (from, sent) -> false;
+    node("n4").start();
+    format = 4;
+    run(5_000);
+
     assertOneId();
   }
 

@@ -317,7 +317,7 @@ class DiagnosisTest {
     deaf = Optional.of(follower);
     submit(leader);
     run(1000);
-    leader.core().succession().prefer(follower.status().node());
+    leader.core().leadership().request(follower.status().node());
     run(6000);
     assertThat(follower.status().leader()).hasValue(follower.status().node());
     assertThat(follower.problem().orElseThrow()).contains("this node catches up");

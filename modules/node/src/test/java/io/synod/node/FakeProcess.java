@@ -8,9 +8,9 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.node.finding.Concerns;
 import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.replication.machine.MachineRunner;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The surroundings of a node, which a test can change while the node runs. */
@@ -25,7 +25,7 @@ final class FakeProcess implements PeerNetwork, OwnSpace {
   NodeCore core(ProtocolStack layers) {
     return new NodeCore(layers, new Surroundings(this, this, passives, Optional.empty(),
         new TreeMap<>(), limits -> Optional.empty(), given -> concerns = given,
-        OptionalInt.empty()));
+        Optional.empty(), MachineRunner.AT_ONCE));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.membership.DiskState;
+import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.ReconfigMessage.Notice;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
@@ -14,7 +15,9 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.LayerHarness.Sent;
 import io.synod.testkit.fake.ListMachine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +30,7 @@ class IdleAuxiliaryTest {
   private static final Notice NO_VOTE = new Notice(true, DiskState.GOOD, List.of());
 
   private final Map<NodeId, Node> nodes = new TreeMap<>();
+  private final List<Sent> lost = new ArrayList<>();
 
   private record Node(LayerHarness harness, NodeCore core) {}
 
@@ -61,6 +65,16 @@ class IdleAuxiliaryTest {
     assertThat(tolerated()).isOne();
   }
 
+  @Test
+  void aLeaderThatWaitsForItsPromiseTellsItTheEra() {
+    nodes.remove(N1);
+    nodes.remove(N3);
+    run(5);
+
+    assertThat(lost).anyMatch(
+        sent -> sent.to().equals(N3) && sent.message() instanceof ConfigurationActive);
+  }
+
   private int tolerated() {
     return nodes.get(N1).core().members().status().tolerance().orElseThrow().tolerates();
   }
@@ -72,8 +86,13 @@ class IdleAuxiliaryTest {
         node.core().endOfTurn();
         node.harness().takePersisted();
         node.harness().forced();
-        node.harness().takeSent()
-            .forEach(sent -> nodes.get(sent.to()).core().onMessage(id, sent.message()));
+        for (Sent sent : node.harness().takeSent()) {
+          if (nodes.containsKey(sent.to())) {
+            nodes.get(sent.to()).core().onMessage(id, sent.message());
+          } else {
+            lost.add(sent);
+          }
+        }
       });
     }
   }

@@ -89,6 +89,18 @@ class LinkWatchTest {
   }
 
   @Test
+  void aHugeMessageIsNotRepeatedWhileThePeerIsHeardAndHasNotAnsweredAProbe() {
+    links.sent(N2, new Forward(List.of(new byte[9 << 20])));
+    harness.advance(5_000);
+    links.heard(N2, new Probe(0));
+    assertThat(links.isUnderWay(N2, 0)).isTrue();
+
+    links.onMessage(N2, new Echo(harness.nanos()));
+
+    assertThat(links.isUnderWay(N2, 0)).isFalse();
+  }
+
+  @Test
   void anEchoOfAProbeThatWasNotSentIsIgnored() {
     receivesFor(100);
     links.onMessage(N2, new Echo(Long.MAX_VALUE / 2));

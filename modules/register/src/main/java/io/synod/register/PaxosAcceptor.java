@@ -50,6 +50,9 @@ import java.util.function.Consumer;
  * {@code io.synod.passive.PassiveAcceptorProxy}.
  */
 public final class PaxosAcceptor implements LocalAcceptor {
+  /** What surrounds the commands of a window, which may fill all of it. */
+  private static final long HEADER_BYTES = 16 << 10;
+
   private final NodeContext context;
   private final ConfigurationSource configurations;
   /** Receives what must survive a crash. */
@@ -337,7 +340,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     for (int i = 0; i < accept.values().size(); i++) {
       bytes += accept.values().get(i).size();
     }
-    return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES
+    return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES + HEADER_BYTES
         && votes.size() + accept.values().size() <= maxVotes
         && accept.last().minus(contiguous) <= maxVotes;
   }

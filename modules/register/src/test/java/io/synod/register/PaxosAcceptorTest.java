@@ -136,15 +136,17 @@ class PaxosAcceptorTest {
   /** All of them go into one promise, whatever the settings of the proposer. */
   @Test
   void undecidedVotesAreLimitedInBytes() {
-    Value large = Value.of(new byte[(int) (Phase1c.MAX_WINDOW_BYTES / 4)]);
+    Value large = Value.of(new byte[(int) (Phase1c.MAX_WINDOW_BYTES / 4) + 100]); // a header
     acceptor.onRequest(N1, new StartBallot(phase1c(B1, 1)));
     effects.take();
     acceptor.onRequest(N1, new Accept(
         B1, InstanceId.FIRST, Collections.nCopies(4, large), InstanceId.NONE));
-    acceptor.onRequest(N1, accept(B1, 5, 1));
+    Accept fifth =
+        new Accept(B1, InstanceId.of(5), List.of(Value.of(new byte[1 << 20])), InstanceId.NONE);
+    acceptor.onRequest(N1, fifth);
     assertThat(effects.take()).endsWith(new Sent(N1, new Accepted(B1, STORE, InstanceId.of(4))));
     acceptor.discardVotesUpTo(InstanceId.of(1));
-    acceptor.onRequest(N1, accept(B1, 5, 1));
+    acceptor.onRequest(N1, fifth);
     assertThat(effects.take()).endsWith(new Sent(N1, new Accepted(B1, STORE, InstanceId.of(5))));
   }
 

@@ -1,6 +1,6 @@
 package io.synod.replication;
 
-import io.synod.api.replication.StateMachine;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.log.LogEntry;
 import java.nio.ByteBuffer;
@@ -15,25 +15,30 @@ import java.util.TreeMap;
 public final class ForwardedDeletions {
   private static final int MAX_SESSIONS = 1_024;
 
-  private final StateMachine machine;
+  private final MachineSide machine;
   /** For each session, the number of its last command that frees space. */
   private final TreeMap<Long, Long> last = new TreeMap<>();
 
-  public ForwardedDeletions(StateMachine machine) {
+  public ForwardedDeletions(MachineSide machine) {
     this.machine = machine;
   }
 
   /** Remembers them, because the commands before them may come again in another message. */
-  public void findIn(List<byte[]> entries) {
-    if (last.size() > MAX_SESSIONS) {
-      last.clear();
-    }
-    for (byte[] entry : entries) {
-      if (LogEntry.payload(ByteBuffer.wrap(entry))
-          .filter(command -> UserCode.freesSpace(machine, command)).isPresent()) {
-        last.merge(LogEntry.session(entry), LogEntry.sequence(entry), Math::max);
-      }
-    }
+  public void findIn(List<byte[]> entries, Runnable then) {
+    machine.calls().request("freesSpace()",
+        () -> entries.stream().filter(this::freesSpace).toList(), deletions -> {
+          if (last.size() > MAX_SESSIONS) {
+            last.clear();
+          }
+          deletions.forEach(
+              entry -> last.merge(LogEntry.session(entry), LogEntry.sequence(entry), Math::max));
+          then.run();
+        }, late -> {}); // their sender repeats them
+  }
+
+  private boolean freesSpace(byte[] entry) {
+    return LogEntry.payload(ByteBuffer.wrap(entry))
+        .filter(command -> UserCode.freesSpace(machine.applier().machine(), command)).isPresent();
   }
 
   /** Whether that entry of a command frees space, or one that waits for it does. */

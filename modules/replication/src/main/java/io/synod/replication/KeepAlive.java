@@ -1,6 +1,7 @@
 package io.synod.replication;
 
-import io.synod.replication.apply.Applier;
+import io.synod.api.format.Feature;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.session.Session;
@@ -18,22 +19,28 @@ public final class KeepAlive {
   /** An entry that has not been applied after this part of the timeout is sent again. */
   private static final int RESEND_PART = 16;
 
-  private final Applier applier;
+  private final MachineSide machine;
   private final LeaderForwarder forwarder;
   private final LongSupplier estimatedMillis;
   private final Set<Long> sent = new TreeSet<>();
+  /** Those that could not be looked up, because the state machine was running. */
+  private final Set<Long> later = new TreeSet<>();
   private long clearedNanos;
 
   /** {@code estimatedMillis} estimates the current log time. */
-  KeepAlive(Applier applier, LeaderForwarder forwarder, LongSupplier estimatedMillis) {
-    this.applier = applier;
+  KeepAlive(MachineSide machine, LeaderForwarder forwarder, LongSupplier estimatedMillis) {
+    this.machine = machine;
     this.forwarder = forwarder;
     this.estimatedMillis = estimatedMillis;
   }
 
   /** The owner of that session is connected. An unknown session causes no entry. */
   public void keep(long number) {
-    Session session = applier.sessions().get(number);
+    if (!machine.calls().isBetweenSlices()) {
+      later.add(number);
+      return;
+    }
+    Session session = machine.applier().sessions().get(number);
     if (session != null && isDue(session) && !sent.contains(number)
         && forwarder.offer(LogEntry.keepAlive(number))) {
       sent.add(number);
@@ -51,20 +58,23 @@ public final class KeepAlive {
 
   /** An idle log can stay idle only if its format lets sessions outlast idle time. */
   private long nowMillis() {
-    return applier.sparesIdleSessions() ? applier.timeMillis() : estimatedMillis.getAsLong();
+    return Feature.IDLE_SESSIONS.isIn(machine.state().format())
+        ? machine.state().timeMillis() : estimatedMillis.getAsLong();
   }
 
   private long timeoutMillis() {
-    return applier.limits().sessionTimeoutMillis();
+    return machine.state().limits().sessionTimeoutMillis();
   }
 
-  /** Called regularly. */
+  /** Called regularly, between slices. */
   void check(long nowNanos) {
     long resend = TimeUnit.MILLISECONDS.toNanos(timeoutMillis()) / RESEND_PART;
     if (sent.isEmpty() || nowNanos - clearedNanos >= resend) {
       clearedNanos = nowNanos;
       sent.clear();
     }
+    later.forEach(this::keep);
+    later.clear();
   }
 
   /** The entries that were sent may be lost. */

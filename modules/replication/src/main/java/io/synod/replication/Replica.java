@@ -13,6 +13,7 @@ import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
+import io.synod.api.message.ReplicationMessage.MachineReport;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.message.ReplicationMessage.Skip;
@@ -20,7 +21,6 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
-import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
@@ -34,38 +34,38 @@ import io.synod.api.replication.ReplicatedStateMachine.LogReader;
 import io.synod.api.replication.ReplicatedStateMachine.Reader;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.api.replication.StateMachine;
-import io.synod.api.storage.SnapshotContent;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.retransmission.Retransmission;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
-import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.CommandSkipper;
 import io.synod.replication.apply.GoalUpdate;
 import io.synod.replication.apply.LimitsUpdate;
 import io.synod.replication.apply.MachineNotes;
-import io.synod.replication.apply.StateSnapshots;
-import io.synod.replication.apply.TokenFloor;
+import io.synod.replication.apply.MachineSide;
+import io.synod.replication.apply.OriginProposal;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.feed.AppliedLog;
-import io.synod.replication.feed.LogFeed;
-import io.synod.replication.feed.StatePages;
+import io.synod.replication.feed.Consumers;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
-import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.read.QueryContext;
+import io.synod.replication.machine.MachineCalls;
+import io.synod.replication.machine.MachineReports;
+import io.synod.replication.machine.Throttle;
 import io.synod.replication.read.QueryExecutor;
 import io.synod.replication.read.ReadService;
+import io.synod.replication.session.Admission;
+import io.synod.replication.session.AppliedSessions;
 import io.synod.replication.session.ClientSessions;
+import io.synod.replication.session.Intake;
 import io.synod.replication.session.OwnSession;
 import io.synod.replication.session.PendingSessions;
 import io.synod.replication.session.SessionTable;
+import io.synod.replication.verify.ComparisonBudget;
 import io.synod.replication.verify.DivergenceChecks;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +73,13 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The replicated state machine at one node. Decided values go to the {@link Applier}. Commands and
- * reads of callers at this node go to the leader, and are answered when this node has applied them.
+ * The replicated state machine at one node. Decided values go to the {@link MachineSide}. Commands
+ * and reads of callers at this node go to the leader, and are answered when this node has applied
+ * them.
  *
  * <p>Commands of the embedding program belong to the node's {@link OwnSession}. Clients have their
  * own: {@link ClientSessions}.
@@ -87,7 +87,10 @@ import java.util.function.Supplier;
 public final class Replica implements ReplicatedStateMachine {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
-  private final Applier applier;
+  private final MachineSide machine;
+  private final MachineReports reports;
+  private final Throttle throttle;
+  private final OriginProposal origin;
   private final LeaderForwarder forwarder;
   private final ForwardReceipts receipts;
   private final ReadService readService;
@@ -97,52 +100,63 @@ public final class Replica implements ReplicatedStateMachine {
   private final WaitingCallers callers;
   private final CommandProgress progress;
   private final Supplier<Collection<NodeId>> members;
+  private final EnclosingNode node;
+  private final FailureDetector detector;
   private final KeepAlive keepAlive;
   private final LimitsUpdate limits;
   private final CommandSkipper skips;
-  private final StateMachine machine;
   private final MachineNotes notes;
-  private final int maxCommand;
   private final long requestTimeoutNanos;
   /** When a leader has refused entries that were not sent again yet. */
   private OptionalLong refusedNanos = OptionalLong.empty();
-  private Optional<LogFeed> feed = Optional.empty();
-  private Optional<StatePages> pages = Optional.empty();
+  private Optional<Consumers> consumers = Optional.empty();
+  /** The end of this node's log at its start. No read shows an earlier state. */
+  private InstanceId startedAt = InstanceId.NONE;
+  private boolean isSweepDue;
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
   private Optional<String> refusal = Optional.empty();
+  private boolean isClosing;
 
-  /** {@code now} estimates the current log time. */
-  public Replica(
-      NodeContext context, TotalOrderBroadcast broadcast, StateMachine machine, LongSupplier now,
-      Supplier<Collection<NodeId>> members, Formats formats, FailureDetector detector) {
+  public Replica(NodeContext context, TotalOrderBroadcast broadcast, StateMachine user,
+      EnclosingNode node, Formats formats, FailureDetector detector) {
     Settings settings = context.settings();
     this.context = context;
     this.broadcast = broadcast;
-    this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
     this.forwarder = new LeaderForwarder(context, broadcast);
-    this.receipts = new ForwardReceipts(context, broadcast, forwarder, formats);
-    SessionTable sessions = new SessionTable();
+    this.receipts = new ForwardReceipts(context, broadcast, forwarder, formats, this::applied);
+    MachineCalls calls = new MachineCalls(context, node.runner());
+    AppliedSessions sessions = new AppliedSessions(new SessionTable(), calls);
+    this.throttle = new Throttle(
+        context, calls, () -> node.replicas().size(), () -> machine().backlogLimit());
+    Intake intake = new Intake(new Admission(calls, command -> UserCode.admit(user, command)),
+        throttle, forwarder, this::format, this::ofCommands);
     this.openings = new PendingSessions(
         context.random(), this::applied, forwarder, this::retransmission);
-    this.own = new OwnSession(context, sessions, openings, forwarder, this::ofCommands);
-    this.clients = new ClientSessions(context, sessions, forwarder, this::ofCommands);
-    this.members = members;
+    this.own = new OwnSession(context, sessions, openings, intake);
+    this.clients = new ClientSessions(context, sessions, intake);
+    this.node = node;
+    this.detector = detector;
+    this.members = node::replicas;
     this.progress = new CommandProgress(context, forwarder);
     this.callers = new WaitingCallers(openings, own, clients, progress);
-    this.applier = new Applier(machine, sessions, callers,
-        settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis());
-    applier.raiseTokens(settings.get(TokenFloor.FIRST));
-    this.keepAlive = new KeepAlive(applier, forwarder, now);
-    this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
-    this.machine = machine;
-    this.notes = new MachineNotes(context, broadcast, machine, applier, forwarder, members);
-    this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members, detector);
-    this.readService = new ReadService(
-        context, broadcast,
-        new QueryExecutor(context, machine, new QueryContext(applier, now), applier::applied),
-        forwarder, this::retransmission);
+    this.machine = new MachineSide(settings, calls, user, sessions.table(), callers,
+        new MachineSide.Outside(node::isDiskFull, node::logMemory));
+    this.reports = new MachineReports(context, calls, formats, members);
+    this.origin = new OriginProposal(context, broadcast, machine);
+    this.keepAlive = new KeepAlive(machine, forwarder, node::nowMillis);
+    this.limits = new LimitsUpdate(context, broadcast, machine, forwarder, node::refusal);
+    this.notes = new MachineNotes(context, broadcast, machine, forwarder, members, node::joining,
+        node::sendsNotes);
+    this.skips = new CommandSkipper(context, broadcast, machine, forwarder, members, detector);
+    this.readService = new ReadService(context, broadcast,
+        new QueryExecutor(context, machine, node::nowMillis), forwarder, this::retransmission,
+        () -> node.isTimeMissing() || origin.isAwaited() || notes.areAwaited());
+    machine.listen((commands, nanos) -> {
+      throttle.applied(commands, nanos);
+      readService.onApplied();
+    });
   }
 
   private Retransmission retransmission(Runnable resend) {
@@ -159,12 +173,6 @@ public final class Replica implements ReplicatedStateMachine {
     return retransmission(resend).unless(receipts::areUnderWay);
   }
 
-  /** Sets what tells a new leader that its log may lack the time after a deadline. */
-  public void holdFirstReadsWhile(BooleanSupplier timeIsMissing) {
-    readService.holdFirstReadsWhile(
-        () -> timeIsMissing.getAsBoolean() || applier.origin().isAwaited() || notes.areAwaited());
-  }
-
   /** Before the start: applies the log that is delivered, except for its last bytes. */
   public void applyBeyond(long bytes) {
     skips.applyBeyond(bytes);
@@ -173,7 +181,9 @@ public final class Replica implements ReplicatedStateMachine {
   /** This node's log is delivered. */
   public void start() {
     skips.start();
-    readService.onApplied();
+    startedAt = machine.handed();
+    machine.calls().afterLog(origin::start);
+    notes.endOfTurn();
     Schedule.EXPIRE_REQUESTS.repeat(context.timers(), this::tick);
   }
 
@@ -181,16 +191,21 @@ public final class Replica implements ReplicatedStateMachine {
     long now = context.clock().nanos();
     watchProgress();
     own.expireDeadlines(now);
-    keepSessionsAlive(now);
+    if (!isSweepDue) {
+      isSweepDue = true;
+      machine.calls().betweenSlices(this::keepSessionsAlive);
+    }
     clients.expireDeadlines(now);
     openings.expireDeadlines(now);
     readService.expireDeadlines(now);
     limits.check(now);
+    notes.tick();
   }
 
   /** A node that applies no log would never see that its entries have had their effect. */
-  private void keepSessionsAlive(long now) {
-    keepAlive.check(now);
+  private void keepSessionsAlive() {
+    isSweepDue = false;
+    keepAlive.check(context.clock().nanos());
     if (appliesLog()) {
       own.keepAlive(keepAlive);
       clients.keepAlive(keepAlive);
@@ -231,35 +246,24 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void submit(byte[] command, Consumer<Outcome> then) {
     if (accepts(command, then)) {
-      own.add(UserCode.admit(machine, command), then);
+      own.add(command, then);
     }
   }
 
   /** Submits a command that takes effect only under the leadership that {@code lasts} now. */
   public void submitFenced(BooleanSupplier lasts, byte[] command, Consumer<Outcome> then) {
     if (accepts(command, then)) {
-      own.addFenced(lasts, this::format, UserCode.admit(machine, command), then);
+      own.addFenced(lasts, command, then);
     }
   }
 
   private boolean accepts(byte[] command, Consumer<Outcome> then) {
-    Optional<Outcome> rejection = refusal.isEmpty() ? own.rejection(command.length)
-        : Optional.of(new Outcome.Rejected(Reason.UNAVAILABLE, refusal.get()));
+    Optional<Outcome> rejection = isClosing
+        ? Optional.of(new Outcome.Rejected(Reason.CLOSED, "the node is stopping"))
+        : refusal.isEmpty() ? own.rejection(command.length)
+            : Optional.of(new Outcome.Rejected(Reason.UNAVAILABLE, refusal.get()));
     rejection.ifPresent(then);
     return rejection.isEmpty();
-  }
-
-  public boolean freesSpace(byte[] command) {
-    return UserCode.freesSpace(machine, command);
-  }
-
-  /** As {@link Applier#countDeletionsWhile}. */
-  public void countDeletionsWhile(BooleanSupplier diskIsFull) {
-    applier.countDeletionsWhile(diskIsFull);
-  }
-
-  public long deletions() {
-    return applier.deletions();
   }
 
   @Override
@@ -270,17 +274,17 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void submit(
       long session, long sequence, long answered, List<byte[]> commands, SessionListener then) {
-    if (refusal.isPresent()) {
+    if (refusal.isPresent() || isClosing) {
       then.refused(sequence, false);
-      return;
+    } else {
+      clients.submit(
+          new ClientSessions.Run(session, sequence, answered, commands), deadline(), then);
     }
-    List<byte[]> admitted = UserCode.admitAll(machine, commands, maxCommand);
-    clients.submit(new ClientSessions.Run(session, sequence, answered, admitted), deadline(), then);
   }
 
   @Override
   public void withdraw(long session, long sequence, long answered, SessionListener then) {
-    if (refusal.isPresent() || !Feature.WITHDRAWALS.isIn(applier.logFormat())) {
+    if (refusal.isPresent() || !Feature.WITHDRAWALS.isIn(format())) {
       then.refused(sequence, refusal.isEmpty());
     } else {
       clients.withdraw(session, sequence, answered, deadline(), then);
@@ -309,36 +313,23 @@ public final class Replica implements ReplicatedStateMachine {
           + " state may be of any age: it is an auxiliary, or not a member. Read at one of "
           + members.get()));
     } else {
-      readService.read(mode, minIndex, query, deadline(), then);
+      readService.read(mode, InstanceId.max(minIndex, startedAt), query, deadline(), then);
     }
   }
 
   /** From now on, notes the applied values there. Returns what answers the reads of that log. */
-  public LogFeed feed(AppliedLog log) {
-    applier.onApplied(log::applied);
-    feed = Optional.of(new LogFeed(context, log, broadcast::leading, this::catchUp));
-    pages = Optional.of(new StatePages(context,
-        () -> machine.openState(new QueryContext(applier, applier::timeMillis)), log::last,
+  public Consumers feed(AppliedLog log) {
+    consumers = Optional.of(new Consumers(context, machine, log, broadcast::leading,
         then -> read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, then::accept)));
-    return feed.get();
-  }
-
-  private void catchUp(Runnable then) {
-    read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
-      if (outcome instanceof ReadOutcome.Answer) {
-        then.run();
-      }
-    });
+    return consumers.get();
   }
 
   @Override
   public void readLog(String cluster, Position after, int maxBytes, LogReader then) {
     if (refusal.isPresent()) {
       then.accept(new LogOutcome.Unavailable(refusal.get()));
-    } else if (appliesLog() && StatePages.isPage(after)) {
-      pages.orElseThrow().read(cluster, after, maxBytes, then);
     } else if (appliesLog()) {
-      feed.orElseThrow().read(cluster, after, maxBytes, then);
+      consumers.orElseThrow().read(cluster, after, maxBytes, then);
     } else {
       then.accept(new LogOutcome.Unavailable(context.self() + " receives no commands: it is an"
           + " auxiliary, or not a member. Read at one of " + members.get()));
@@ -349,7 +340,9 @@ public final class Replica implements ReplicatedStateMachine {
   public void onForward(NodeId from, Forward forward, Predicate<byte[]> hasRoom) {
     broadcast.awaited();
     progress.forwarded();
-    forwarder.onForward(from, forward, hasRoom);
+    // A leader that cannot hand over must not lose the only copy of its backlog.
+    boolean isFull = machine.room() == 0 && reports.lags(context.self());
+    forwarder.onForward(from, forward, isFull ? command -> false : hasRoom);
   }
 
   /** Any message of another replica except {@link Forward}. */
@@ -369,7 +362,8 @@ public final class Replica implements ReplicatedStateMachine {
       readService.onRequest(from, m);
     } else if (message instanceof Skip m) {
       skips.onMessage(from, m);
-      readService.onApplied();
+    } else if (message instanceof MachineReport m) {
+      reports.onReport(from, m);
     } else if (message instanceof ReadIndexReply m) {
       readService.onReply(m);
     } else {
@@ -440,7 +434,7 @@ public final class Replica implements ReplicatedStateMachine {
 
   public void endOfTurn() {
     limits.endOfTurn();
-    applier.origin().propose(context, broadcast);
+    origin.propose();
     boolean leads = broadcast.leading();
     if (leads && !led) {
       sendAgain(); // entries from an earlier ballot of this node are lost
@@ -448,24 +442,50 @@ public final class Replica implements ReplicatedStateMachine {
     led = leads;
     notes.endOfTurn();
     if (forwarder.open()) {
+      own.firstUnsentDeadline().ifPresent(clients::sendBefore);
       own.sendPending();
       clients.sendPending();
     }
     own.timeHasPassed();
     readService.endOfTurn();
     forwarder.flush();
+    if (!skips.holdsBack()) {
+      machine.calls().decided(broadcast.decided());
+    }
+    machine.calls().logIsAwaited(leads || isAnyWaiting());
+    reports.endOfTurn();
   }
 
   public void deliver(InstanceId instance, Value value) {
     forwarder.settled(value.size());
-    if (skips.isWaiting()) {
-      skips.add(instance, value);
-    } else {
-      applier.deliver(instance, value);
+    skips.add(instance, value);
+    if (!skips.holdsBack()) {
       progress.delivered();
-      own.timeHasPassed();
     }
-    readService.onApplied();
+  }
+
+  public MachineSide machine() {
+    return machine;
+  }
+
+  /** Whether a quicker peer can send again so many bytes of the log, which wait for the machine. */
+  public boolean isAtPeer(long bytes) {
+    return (machine.calls().lagNanos() >= MachineReports.LAG_NANOS / 2
+        || bytes > throttle.mostBytesOfAll()) && members.get().stream().anyMatch(
+            peer -> !peer.equals(context.self()) && detector.hears(peer) && !reports.lags(peer));
+  }
+
+  public MachineReports reports() {
+    return reports;
+  }
+
+  public SnapshotTurns snapshotTurns() {
+    return new SnapshotTurns(context, reports, members, forwarder::leader);
+  }
+
+  /** Whether this node knows what a new log must begin with. */
+  public boolean knowsOrigin() {
+    return !origin.isUnknown();
   }
 
   /** Asks the leader for an instance without an effect, if this node would apply it. */
@@ -485,7 +505,7 @@ public final class Replica implements ReplicatedStateMachine {
   }
 
   public GoalUpdate goal() {
-    return new GoalUpdate(context, applier, forwarder);
+    return new GoalUpdate(context, machine, forwarder);
   }
 
   /**
@@ -496,34 +516,16 @@ public final class Replica implements ReplicatedStateMachine {
     skips.tellSkipped(node, from);
   }
 
-  /** The digests of the log, then the replicated state. */
-  public SnapshotContent snapshot(KnownConfigurations eras, LogDigests digests) {
-    return new StateSnapshots(applier).take(eras, digests);
-  }
-
-  /** Replaces the state and {@code digests} by a snapshot up to {@code last}; returns its eras. */
-  public KnownConfigurations restore(InputStream snapshot, InstanceId last, LogDigests digests)
-      throws IOException {
-    pages.ifPresent(StatePages::closeAll);
-    KnownConfigurations eras = new StateSnapshots(applier).restore(snapshot, last, digests);
-    feed.ifPresent(followed -> followed.restored(digests.last()));
+  /** A snapshot has replaced the state. */
+  public void restored() {
     skips.restored();
-    callers.restored();
+    machine.calls().betweenSlices(callers::restored);
     readService.onApplied();
-    return eras;
   }
 
   @Override
   public InstanceId applied() {
-    return applier.applied();
-  }
-
-  /**
-   * The position of the command that the state machine is applying; for a thread that checks
-   * whether it returns.
-   */
-  public Optional<String> applying() {
-    return applier.applying();
+    return machine.applied();
   }
 
   /** The log time of the last delivered decision. */
@@ -531,30 +533,16 @@ public final class Replica implements ReplicatedStateMachine {
     return skips.timeMillis();
   }
 
-  /** How many commands the state machine has applied since the start. */
-  public long commands() {
-    return applier.commands();
-  }
-
   /** Creates the comparison with the other replicas; once, before the first value is applied. */
-  public DivergenceChecks divergenceChecks(Snapshots snapshots, PluginRecords records) {
-    return new DivergenceChecks(context, applier, forwarder, members, snapshots, records);
-  }
-
-  /** The state becomes that of a new cluster, whose fencing tokens exceed all earlier ones. */
-  public void beginCluster() {
-    applier.beginCluster(context.clock().wallMillis());
-    applier.raiseTokens(context.settings().get(TokenFloor.FIRST));
-  }
-
-  /** The fencing token of the leader whose first instance this is; it must be applied. */
-  public long leaderToken(InstanceId first) {
-    return applier.tokens().tokenOf(first);
+  public DivergenceChecks divergenceChecks(
+      Snapshots snapshots, PluginRecords records, Optional<ComparisonBudget> ofHost) {
+    return new DivergenceChecks(context, machine, forwarder, node, detector,
+        new DivergenceChecks.Stores(snapshots, records), ofHost);
   }
 
   /** The id that the applied log has given the cluster. */
   public ClusterId cluster() {
-    return applier.cluster();
+    return machine.state().cluster();
   }
 
   /** Sets why all commands and reads are refused from now on; empty to serve them. */
@@ -562,9 +550,20 @@ public final class Replica implements ReplicatedStateMachine {
     refusal = reason;
   }
 
+  /** Refuses new commands for good. Returns whether callers still wait for earlier ones. */
+  public boolean drain() {
+    isClosing = true;
+    return own.isAwaited() || clients.waiting() > 0;
+  }
+
+  /** The node stops, so a command that has not entered the log never will. */
+  public void rejectUnsent() {
+    own.rejectUnsent();
+  }
+
   /** The version of the log format. */
   public int format() {
-    return applier.logFormat();
+    return machine.state().format();
   }
 
   public long waiting() {
@@ -584,6 +583,6 @@ public final class Replica implements ReplicatedStateMachine {
   /** Whether a command or a read of a caller at this node has no answer yet. */
   public boolean isAnyWaiting() {
     return callers.isAnyWaiting() || readService.isAnyWaiting()
-        || feed.filter(LogFeed::isAnyWaiting).isPresent();
+        || consumers.filter(Consumers::isAnyWaiting).isPresent();
   }
 }

@@ -3,17 +3,18 @@ package io.synod.replication;
 import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Invariant;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.peers.timing.Durations;
+import io.synod.replication.apply.MachineSnapshots;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Decides when a snapshot is taken, and runs it. First it persists a checkpoint of everything that
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * delays. A node that is short of heap or disk space takes its snapshots earlier.
  */
 public final class SnapshotPolicy {
-  /** A snapshot that stops the loop for no longer is not worth a line in the log. */
+  /** A snapshot that stops the state machine for no longer is not worth a line in the log. */
   public static final long UNNOTICED_MILLIS = 20;
 
   private static final long FIRST_PAUSE_SECONDS = 5;
@@ -40,6 +41,8 @@ public final class SnapshotPolicy {
    */
   private static final int PART = 4;
   private static final FixedLimit LEAST_GAIN = new FixedLimit(1 << 20, 2 << 10);
+  /** Snapshots that only shorten a replay take at most this part of the state machine's time. */
+  private static final int PART_OF_REPLAY = 10;
   private static final long NO_CHECKPOINT = -1;
   private static final int LEAST_GAIN_PART = 16;
   /** The logs of a host share the least gain, but each snapshot must be worth its file. */
@@ -51,7 +54,11 @@ public final class SnapshotPolicy {
   private final SnapshotSource snapshotSource;
   private final long everyBytes;
   private final long everyNanos;
+  private final long everyReplayNanos;
   private long bytes;
+  /** The time that the state machine has needed for the log since the last snapshot. */
+  private long replayNanos;
+  private long lastPauseNanos;
   private long takenNanos;
   private long advancedNanos;
   /** The deletions before the last snapshot, or before the last look at the size of the state. */
@@ -59,8 +66,8 @@ public final class SnapshotPolicy {
   private long checkpoints;
   private long longestPauseMillis = UNNOTICED_MILLIS;
   private boolean running;
-  /** The disk was short at the start, perhaps because of records that a crash has left over. */
-  private boolean startedShort;
+  /** The journal may have many needless records that {@link #bytes} does not count. */
+  private boolean hasLeftovers;
   /**
    * The number of failed attempts since the last snapshot, the reason of the last failure, and the
    * pause after it.
@@ -72,10 +79,20 @@ public final class SnapshotPolicy {
 
   /** The node, as this policy uses it. */
   public interface SnapshotSource {
-    /** Whether all decisions are applied. */
+    /** Whether the state machine will reach the {@link #position} without further ado. */
     boolean quiet();
 
-    public InstanceId applied();
+    /** The last decision. */
+    InstanceId position();
+
+    InstanceId applied();
+
+    /** As {@link SnapshotTurns#mayBegin}. */
+    default boolean isOwnTurn(long overdue) {
+      return true;
+    }
+
+    default void takesSnapshot(boolean now) {}
 
     /** Whether values after the newest snapshot have left the memory: peers cannot get them. */
     default boolean hasGap() {
@@ -96,7 +113,10 @@ public final class SnapshotPolicy {
     /** Asks the leader for an instance without an effect. It may be lost. */
     default void advanceLog() {}
 
-    SnapshotContent content();
+    /** As {@link MachineSnapshots#capture}, at the present position. */
+    void capture(boolean isWritten, MachineSnapshots.Capture then);
+
+    void release(SnapshotContent content);
 
     void taken(InstanceId last);
   }
@@ -108,14 +128,20 @@ public final class SnapshotPolicy {
     this.leastGain = LEAST_GAIN.in(context.settings());
     this.everyBytes = context.settings().get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
     this.everyNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY);
+    this.everyReplayNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY_REPLAY);
     this.takenNanos = context.clock().nanos();
     this.advancedNanos = takenNanos;
-    this.startedShort = snapshots.logDiskSpace() == 0 && snapshots.refusalReason(0).isEmpty();
+    this.hasLeftovers = snapshots.logDiskSpace() == 0 && snapshots.refusalReason(0).isEmpty();
   }
 
   /** The journal has grown by a value of the log, or by a record of a plugin. */
   public void applied(int size) {
     bytes += size;
+  }
+
+  /** The state machine has needed that time for a value of the log. */
+  public void spent(long nanos) {
+    replayNanos += nanos;
   }
 
   /** The size of the values applied since the last snapshot. */
@@ -125,13 +151,12 @@ public final class SnapshotPolicy {
 
   public void endOfTurn() {
     long now = context.clock().nanos();
-    boolean old = everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos;
     boolean mayTry = failures == 0
         || now - failedNanos >= (snapshotSource.hasGap() ? pauseNanos / HURRY : pauseNanos);
     if (!running && mayTry && snapshots.keepsDeletedFiles() && snapshotSource.quiet()) {
       replaceFiles(now);
     }
-    if (!running && mayTry && (hasGrown() || old || isShortOfSpace()) && snapshotSource.quiet()) {
+    if (!running && mayTry && snapshotSource.quiet() && (isShortOfSpace() || isDue(now))) {
       compact();
     } else if (!running && snapshotSource.deletions() != knownDeletions && snapshotSource.quiet()
         && now - takenNanos >= TimeUnit.SECONDS.toNanos(FIRST_PAUSE_SECONDS)) {
@@ -150,20 +175,8 @@ public final class SnapshotPolicy {
       take(Snapshots.Writing.NOBODY);
       return;
     }
-    content(Snapshots.Writing.NOBODY).ifPresent(content -> {
-      running = true;
-      ContentSize size = new ContentSize(content);
-      snapshots.hash(size, unused -> {
-        running = false;
-        release(content);
-        take(size.bytes(), Snapshots.Writing.NOBODY);
-      }, thrown -> {
-        running = false;
-        release(content);
-        failed(snapshotSource.applied(), UserCode.threw("writeTo()", thrown), thrown,
-            MAX_PAUSE_SECONDS, Snapshots.Writing.NOBODY);
-      });
-    });
+    InstanceId last = snapshotSource.position();
+    new Attempt(last, 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY).measure();
   }
 
   /** A snapshot is known by its instance, so an idle log needs one more for the next snapshot. */
@@ -183,18 +196,13 @@ public final class SnapshotPolicy {
    * that. The journal stays whole, as after a crash between a snapshot and its checkpoint's fsync.
    */
   private void takeWithoutCheckpoint(long now) {
-    InstanceId last = snapshotSource.applied();
-    content(Snapshots.Writing.NOBODY).ifPresent(content -> {
-      running = true;
-      takenNanos = now;
-      snapshots.write(
-          last, content, new Attempt(last, content, 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY));
-    });
+    takenNanos = now;
+    new Attempt(snapshotSource.position(), 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY).write();
   }
 
   private boolean isSaved() {
     return snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE)
-        .equals(snapshotSource.applied());
+        .equals(snapshotSource.position());
   }
 
   /**
@@ -206,7 +214,7 @@ public final class SnapshotPolicy {
     long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(floor, snapshots.rewrittenBytes()));
     long inMemory = snapshots.archive() == LogArchive.NONE
         ? snapshots.logMemory() / 4 * 3 : Long.MAX_VALUE;
-    return bytes >= Math.min(inMemory, onDisk) || startedShort || snapshotSource.hasGap();
+    return bytes >= Math.min(inMemory, onDisk) || hasLeftovers || snapshotSource.hasGap();
   }
 
   /** The bytes that must be freed to be worth writing a state of that size to a disk again. */
@@ -223,11 +231,19 @@ public final class SnapshotPolicy {
     return stateBytes / PART;
   }
 
-  private boolean hasGrown() {
-    return bytes >= everyBytes && bytes >= usualGain(snapshots.rewrittenBytes());
+  private boolean isDue(long now) {
+    long overdue = bytes / Math.max(1, Math.max(everyBytes, usualGain(snapshots.rewrittenBytes())));
+    if (everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos) {
+      overdue = Math.max(overdue, 1); // an idle log makes all replicas due at once
+    }
+    if (everyReplayNanos > 0 && bytes > 0) {
+      overdue = Math.max(
+          overdue, replayNanos / Math.max(everyReplayNanos, PART_OF_REPLAY * lastPauseNanos));
+    }
+    return overdue > 0 && snapshotSource.isOwnTurn(overdue);
   }
 
-  /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */
+  /** Takes a snapshot now; false if another one is running or decisions are held back. */
   public boolean take(Snapshots.Writing then) {
     return take(snapshots.rewrittenBytes(), then);
   }
@@ -236,49 +252,26 @@ public final class SnapshotPolicy {
     if (running || !snapshotSource.quiet()) {
       return false;
     }
-    InstanceId last = snapshotSource.applied();
+    InstanceId last = snapshotSource.position();
     Optional<String> refusalReason = snapshots.refusalReason(expectedBytes);
     if (refusalReason.isPresent()) {
       failed(last, refusalReason.get(), null, MAX_PAUSE_FOR_SPACE_SECONDS, then);
       return true;
     }
-    final long began = context.clock().nanos();
-    content(then).ifPresent(content -> {
-      running = true;
-      takenNanos = context.clock().nanos();
-      knownDeletions = snapshotSource.deletions();
-      snapshots.write(last, content, new Attempt(last, content, bytes, checkpoint(), then));
-      bytes = 0;
-      notePause(TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - began));
-    });
+    takenNanos = context.clock().nanos();
+    Attempt attempt = new Attempt(last, bytes, checkpoint(), then);
+    bytes = 0;
+    attempt.write();
     return true;
   }
 
-  /** Empty after a failure, which {@code then} is told. */
-  private Optional<SnapshotContent> content(Snapshots.Writing then) {
-    try {
-      return Optional.of(snapshotSource.content());
-    } catch (Invariant.Broken e) {
-      throw e;
-    } catch (Throwable e) { // user code may throw anything
-      failed(snapshotSource.applied(), UserCode.threw("snapshot()", e), e, MAX_PAUSE_SECONDS, then);
-      return Optional.empty();
-    }
-  }
-
-  private void release(SnapshotContent content) {
-    try {
-      content.release();
-    } catch (Throwable e) { // user code may throw anything
-      context.log().warn("the node continues: " + UserCode.threw("release()", e)
-          + ". Correct the snapshot code of the state machine; it may keep memory", e);
-    }
-  }
-
-  private void notePause(long millis) {
+  private void notePause(long nanos) {
+    lastPauseNanos = nanos;
+    long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
     if (millis > longestPauseMillis) {
       longestPauseMillis = millis;
-      context.log().info("a snapshot paused this node for " + millis + " ms, the longest so far");
+      context.log().info("a snapshot paused the state machine for " + millis
+          + " ms, the longest so far");
     }
   }
 
@@ -316,51 +309,127 @@ public final class SnapshotPolicy {
         "the last snapshot failed (" + failures + " in a row): " + failure + "; the log is kept");
   }
 
-  /** One snapshot, starting with its checkpoint. */
-  private final class Attempt implements Snapshots.Writing {
+  /**
+   * One snapshot. Its checkpoint is persisted at once, and the state machine gives its view when it
+   * has applied the log up to there.
+   */
+  private final class Attempt implements MachineSnapshots.Capture, Snapshots.Writing {
     private final InstanceId last;
-    private final SnapshotContent content;
     private final long bytesBefore;
     private final long checkpoint;
     private final Snapshots.Writing then;
+    private Consumer<SnapshotContent> use;
+    private SnapshotContent content;
 
-    Attempt(
-        InstanceId last, SnapshotContent content, long bytesBefore, long checkpoint,
-        Snapshots.Writing then) {
+    Attempt(InstanceId last, long bytesBefore, long checkpoint, Snapshots.Writing then) {
       this.last = last;
-      this.content = content;
       this.bytesBefore = bytesBefore;
       this.checkpoint = checkpoint;
       this.then = then;
     }
 
+    void write() {
+      begin(true, view -> {
+        knownDeletions = snapshotSource.deletions();
+        replayNanos = 0;
+        snapshots.write(last, view, this);
+      });
+    }
+
+    /** Then takes a snapshot, if one of that size fits. */
+    void measure() {
+      begin(false, view -> {
+        ContentSize size = new ContentSize(view);
+        snapshots.hash(size, unused -> {
+          end();
+          take(size.bytes(), then);
+        }, thrown -> giveUp(UserCode.threw("writeTo()", thrown), thrown, MAX_PAUSE_SECONDS));
+      });
+    }
+
+    private void begin(boolean isWritten, Consumer<SnapshotContent> ofView) {
+      use = ofView;
+      running = true;
+      snapshotSource.capture(isWritten, this);
+    }
+
+    @Override
+    public void queued() {
+      snapshotSource.takesSnapshot(true);
+    }
+
+    @Override
+    public void captured(SnapshotContent view, long usedNanos) {
+      content = view;
+      notePause(usedNanos);
+      use.accept(view);
+    }
+
+    /** The snapshot of the peer serves the checkpoint as well. */
+    @Override
+    public void outdated() {
+      snapshotSource.takesSnapshot(false);
+      endAfterSync(snapshotSource.applied().before(last) ? NO_CHECKPOINT : checkpoint);
+      then.failed("a snapshot of a peer has replaced the state", null);
+    }
+
     @Override
     public void written(SnapshotInfo info) {
-      release(content);
+      snapshotSource.release(content);
+      snapshotSource.takesSnapshot(false);
       failures = 0;
       snapshotSource.taken(last);
+      endAfterSync(checkpoint);
+      then.written(info);
+    }
+
+    private void endAfterSync(long served) {
       context.effects().afterSync(() -> {
         running = false;
-        dropBefore(checkpoint);
+        dropBefore(served);
       });
-      then.written(info);
+    }
+
+    @Override
+    public void failed(Throwable thrown) {
+      giveUp(UserCode.threw("snapshot()", thrown), thrown, MAX_PAUSE_SECONDS);
     }
 
     @Override
     public void failed(String why, Throwable cause) {
-      release(content);
-      running = false;
+      giveUp(why, cause,
+          checkpoint == NO_CHECKPOINT ? MAX_PAUSE_FOR_SPACE_SECONDS : MAX_PAUSE_SECONDS);
+    }
+
+    private void giveUp(String why, Throwable cause, long maxPause) {
+      end();
       bytes += bytesBefore;
-      SnapshotPolicy.this.failed(last, why, cause,
-          checkpoint == NO_CHECKPOINT ? MAX_PAUSE_FOR_SPACE_SECONDS : MAX_PAUSE_SECONDS, then);
+      SnapshotPolicy.this.failed(last, why, cause, maxPause, then);
+    }
+
+    private void end() {
+      running = false;
+      snapshotSource.takesSnapshot(false);
+      if (content != null) {
+        snapshotSource.release(content);
+      }
     }
   }
 
   /** A snapshot of a peer has replaced everything before it. */
   public void installed() {
     bytes = 0;
+    replayNanos = 0;
     long own = checkpoint();
     context.effects().afterSync(() -> dropBefore(own));
+  }
+
+  /**
+   * The same for one that ends before the last decision. The journal must keep what follows it, so
+   * only the next snapshot frees anything.
+   */
+  public void installedBehind() {
+    hasLeftovers = true;
   }
 
   /** Records that no snapshot replaces, such as the votes of an auxiliary, may be deleted. */
@@ -374,7 +443,7 @@ public final class SnapshotPolicy {
   }
 
   private long checkpoint() {
-    startedShort = false;
+    hasLeftovers = false;
     context.effects().persist(snapshotSource.checkpoint());
     snapshotSource.checkpointed();
     return ++checkpoints;

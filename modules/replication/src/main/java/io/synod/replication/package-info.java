@@ -4,6 +4,7 @@
  * caller. The parts, from the lowest:
  * <ul>
  * <li>{@code log} has the entries, and {@code limits} the settings.
+ * <li>{@code machine} queues the calls of the state machine, and limits their backlog.
  * <li>{@code session} makes each command take effect exactly once.
  * <li>{@code apply} applies decided entries.
  * <li>{@code read} answers queries, and {@code verify} compares the replicas.

@@ -29,9 +29,9 @@ class IdleSessionsTest {
 
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
-  private long millis = 1;
+  private final FakeNode node = new FakeNode(LayerHarness.THREE.learners());
   private final Replica replica = new Replica(harness.context(Settings.DEFAULTS), broadcast,
-      new ListMachine(), () -> millis, LayerHarness.THREE::learners,
+      new ListMachine(), node,
       Formats.ofPeers((peer, feature) -> false),
       FailureDetector.of(harness.context(Settings.DEFAULTS), broadcast));
   private final List<String> heard = new ArrayList<>();
@@ -72,7 +72,7 @@ class IdleSessionsTest {
   }
 
   private void decide(byte[]... entries) {
-    replica.deliver(replica.applied().next(), Batch.encode(millis, List.of(entries)));
+    replica.deliver(replica.applied().next(), Batch.encode(node.nowMillis, List.of(entries)));
   }
 
   /** Decides the entries that the node has sent; returns their number. */
@@ -89,8 +89,8 @@ class IdleSessionsTest {
 
   /** Lets time pass in steps of 50 ms, each of which ends with {@code step}. */
   private void pass(long duration, Runnable step) {
-    for (long end = millis + duration; millis < end; ) {
-      millis += 50;
+    for (long end = node.nowMillis + duration; node.nowMillis < end; ) {
+      node.nowMillis += 50;
       harness.advance(50);
       step.run();
     }
@@ -101,7 +101,7 @@ class IdleSessionsTest {
     start(3, TIMEOUT);
     pass(3 * TIMEOUT, () -> assertThat(decideSent()).isZero());
     for (int day = 0; day < 10; day++) {
-      millis += DAY;
+      node.nowMillis += DAY;
       decide();
       pass(100, this::decideSent);
     }
@@ -121,7 +121,7 @@ class IdleSessionsTest {
   @Test
   void inAnEarlierFormatAllIdleTimeCounts() {
     start(2, TIMEOUT);
-    millis += DAY;
+    node.nowMillis += DAY;
     decide();
     harness.advance(50);
     assertThat(heard).containsExactly("expired before 2");
@@ -143,7 +143,7 @@ class IdleSessionsTest {
   @Test
   void aLostRenewalIsSentAgainButNotAtEachTick() {
     start(3, TIMEOUT);
-    millis += DAY;
+    node.nowMillis += DAY;
     decide();
     pass(TIMEOUT / 8, () -> replica.keepAlive(SESSION));
     assertThat(broadcast.take()).hasSizeBetween(2, 3);
@@ -154,7 +154,7 @@ class IdleSessionsTest {
     start(3, TIMEOUT);
     replica.detach(SESSION, client);
     for (int write = 0; write < 5; write++) {
-      millis += DAY;
+      node.nowMillis += DAY;
       decide();
       pass(50, this::decideSent);
     }
@@ -165,7 +165,7 @@ class IdleSessionsTest {
   @Test
   void aShorterTimeoutEndsNoSessionOfAConnectedClient() {
     start(3, 100 * TIMEOUT);
-    millis += 10 * TIMEOUT;
+    node.nowMillis += 10 * TIMEOUT;
     decide(limits(1, TIMEOUT));
     submit(2);
     assertThat(heard).containsExactly("answered 2");

@@ -18,10 +18,8 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogEntry;
 import io.synod.testkit.fake.FakeBroadcast;
-import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -50,7 +48,7 @@ class OldLogTest {
     private final Replica replica = new Replica(
         new LayerHarness().context(
             Settings.DEFAULTS.with(ReplicationSettings.SESSION_TIMEOUT, Duration.ofSeconds(10))),
-        new FakeBroadcast(), machine, () -> 0, List::of,
+        new FakeBroadcast(), machine, new FakeNode(List.of()),
         Formats.ofPeers((peer, feature) -> false),
         FailureDetector.of(new LayerHarness().context(Settings.DEFAULTS), new FakeBroadcast()));
 
@@ -66,13 +64,14 @@ class OldLogTest {
       return this;
     }
 
-    Copy restore(byte[] snapshot, InstanceId last) throws IOException {
-      replica.restore(new ByteArrayInputStream(snapshot), last, digests);
+    Copy restore(byte[] snapshot, InstanceId last) {
+      digests.replaceBy(
+          Machines.restore(new LayerHarness().context(Settings.DEFAULTS), replica, snapshot, last));
       return this;
     }
 
     byte[] snapshot() {
-      return FakeSnapshots.bytesOf(replica.snapshot(ERAS, digests));
+      return Machines.snapshot(replica, ERAS, digests);
     }
   }
 

@@ -8,14 +8,17 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.replication.SnapshotPolicy.SnapshotSource;
+import io.synod.replication.apply.MachineSnapshots;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.ListMachine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -49,12 +52,34 @@ class SnapshotPolicyTest {
     }
   };
   private long lastApplied = 5;
+  private long backlog;
+  private MachineSnapshots.Capture waiting;
   private boolean quiet = true;
   private boolean released;
   private long deletions;
   private byte[] content = {};
   private Optional<RuntimeException> thrownBySnapshot = Optional.empty();
   private Optional<RuntimeException> thrownByRelease = Optional.empty();
+
+  private SnapshotContent content() {
+    released = false;
+    return new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        assertThat(released).isFalse();
+        out.write(content);
+      }
+
+      @Override
+      public void release() {
+        assertThat(released).isFalse();
+        released = true;
+        thrownByRelease.ifPresent(e -> {
+          throw e;
+        });
+      }
+    };
+  }
 
   private SnapshotPolicy policy(Settings settings) {
     return new SnapshotPolicy(harness.context(settings), snapshots, new SnapshotSource() {
@@ -64,8 +89,13 @@ class SnapshotPolicyTest {
       }
 
       @Override
-      public InstanceId applied() {
+      public InstanceId position() {
         return at(lastApplied);
+      }
+
+      @Override
+      public InstanceId applied() {
+        return at(lastApplied - backlog);
       }
 
       @Override
@@ -87,27 +117,19 @@ class SnapshotPolicyTest {
       }
 
       @Override
-      public SnapshotContent content() {
-        thrownBySnapshot.ifPresent(e -> {
-          throw e;
-        });
-        released = false;
-        return new SnapshotContent() {
-          @Override
-          public void writeTo(OutputStream out) throws IOException {
-            assertThat(released).isFalse();
-            out.write(content);
-          }
+      public void capture(boolean isWritten, MachineSnapshots.Capture then) {
+        if (backlog > 0) {
+          waiting = then;
+        } else {
+          thrownBySnapshot.ifPresentOrElse(then::failed, () -> then.captured(content(), 0));
+        }
+      }
 
-          @Override
-          public void release() {
-            assertThat(released).isFalse();
-            released = true;
-            thrownByRelease.ifPresent(e -> {
-              throw e;
-            });
-          }
-        };
+      @Override
+      public void release(SnapshotContent view) {
+        NodeContext context = harness.context(settings);
+        new MachineSnapshots(context, Machines.side(context, new ListMachine()), snapshots)
+            .release(view);
       }
 
       @Override
@@ -236,6 +258,35 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void aReplicaThatLivesOnSnapshotsOfPeersStillDropsItsJournal() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    backlog = 3;
+    policy.installedBehind();
+    policy.endOfTurn();
+    assertThat(harness.takePersisted()).hasSize(1);
+    harness.forced();
+    assertThat(harness.dropped()).as("no snapshot covers the checkpoint").isZero();
+
+    lastApplied += 10;
+    policy.installedBehind();
+    waiting.outdated();
+    policy.endOfTurn();
+    harness.forced();
+    assertThat(harness.dropped()).isOne();
+  }
+
+  @Test
+  void theJournalStaysIfNeitherTheMachineNorAPeerHasReachedTheCheckpoint() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    backlog = 3;
+    policy.take(asked);
+    waiting.outdated();
+    harness.forced();
+
+    assertThat(harness.dropped()).isZero();
+  }
+
+  @Test
   void aPendingDeletionWaitsForALaterCheckpoint() {
     SnapshotPolicy policy = policy(Settings.DEFAULTS);
     policy.installed();
@@ -308,7 +359,7 @@ class SnapshotPolicyTest {
     assertThat(policy.take(asked)).isTrue();
     assertThat(answers).hasSize(1).first().asString()
         .startsWith("snapshot() threw java.lang.IllegalStateException: not now");
-    assertThat(harness.takePersisted()).as("no checkpoint without a snapshot").isEmpty();
+    assertThat(snapshots.writing()).isFalse();
     thrownBySnapshot = Optional.empty();
     assertThat(policy.take(asked)).isTrue();
     snapshots.failed("writeTo() threw");

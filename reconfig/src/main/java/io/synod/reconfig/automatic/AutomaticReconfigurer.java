@@ -10,6 +10,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.change.ActiveConfiguration;
@@ -36,12 +37,13 @@ public final class AutomaticReconfigurer {
   private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator coordinator;
   private final FailureDetector detector;
+  private final MemberFacts.Source facts;
   private final RollCall rollCall;
   private final LatestEra latest;
   private final FailedMembers failed;
   private final ReturningMembers returning;
   private final ActiveConfiguration tracker;
-  private final Supplier<MemberGoal> goal;
+  private final DisplacedAuxiliaries displaced;
   private Optional<GoalPursuit> pursuit = Optional.empty();
   private boolean checking;
   private boolean confirming;
@@ -55,35 +57,52 @@ public final class AutomaticReconfigurer {
 
   public AutomaticReconfigurer(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      ReconfigurationCoordinator coordinator, FailureDetector detector, Supplier<MemberGoal> goal) {
-    this.goal = goal;
+      ReconfigurationCoordinator coordinator, MemberFacts.Source facts,
+      Supplier<MemberGoal> goal) {
+    this.facts = facts;
+    this.displaced = new DisplacedAuxiliaries(context, layers.configurations(), goal);
     this.tracker = tracker;
     this.context = context;
     this.configurations = layers.configurations();
     this.consensus = layers.consensus();
     this.broadcast = layers.broadcast();
     this.coordinator = coordinator;
-    this.detector = detector;
+    this.detector = FailureDetector.of(context, broadcast);
     this.rollCall = new RollCall(detector, tracker, layers.register());
     this.latest = new LatestEra(context, layers.configurations(), coordinator.rules());
-    this.returning = new ReturningMembers(latest, detector, tracker);
+    this.returning = new ReturningMembers(latest, detector, tracker, facts);
     this.failed = new FailedMembers(
-        context.self(), layers.register(), layers.consensus(), latest, detector, returning);
+        context.self(), layers.register(), layers.consensus(), latest, detector, facts, returning);
     this.changedAt = context.clock().nanos();
   }
 
-  /** The configuration may have changed: starts the periodic check if it is needed. */
+  /** Called every second, and when another era is active. */
   public void check() {
-    if (!checking && (latest.timeout() > 0 || latest.rejoins() || !goal.get().isNone())
+    displaced.check();
+    schedule();
+  }
+
+  private void schedule() {
+    if (!checking && (latest.timeout() > 0 || latest.rejoins() || !goal().isNone())
         && configurations.activeConfiguration().mayLead(context.self())) {
       checking = true;
       Schedule.CHECK_MEMBERS.next(context.timers(), this::tick);
     }
   }
 
+  /** The goal that the members follow. */
+  public MemberGoal goal() {
+    return displaced.goal();
+  }
+
   /** Whether a leader suspends acceptors that fail. */
   public boolean suspends() {
     return latest.failover() != Failover.NONE;
+  }
+
+  /** Whether an initial member without a vote still gets time before it is suspended. */
+  public boolean awaitsFounders() {
+    return detector.awaitsFounders(latest.timeout());
   }
 
   /** Whether a leader may suspend this node. */
@@ -97,10 +116,9 @@ public final class AutomaticReconfigurer {
     isNewLeader = false;
     pendingNanos = latest.isPending() ? pendingNanos + FailureDetector.ROLL_CALL_NANOS : 0;
     rollCall.take(latest.last(), latest.timeout());
-    returning.onRollCall(broadcast.decided());
-    pursue(broadcast.leading() ? goal.get() : MemberGoal.NONE);
+    pursue(broadcast.leading() ? goal() : MemberGoal.NONE);
     startIfDue();
-    check();
+    schedule();
     if (!checking) {
       rollCall.forget();
       pursue(MemberGoal.NONE);
@@ -112,7 +130,8 @@ public final class AutomaticReconfigurer {
       pursuit.ifPresent(over -> tracker.askCandidates(List.of()));
       pursuit = Optional.empty();
     } else if (pursuit.isEmpty()) {
-      pursuit = Optional.of(new GoalPursuit(context, latest, detector, tracker, returning));
+      pursuit = Optional.of(
+          new GoalPursuit(context, latest, detector, tracker, facts, returning));
     }
     pursuit.ifPresent(its -> its.onRollCall(now));
   }
@@ -182,7 +201,7 @@ public final class AutomaticReconfigurer {
 
   private Optional<Due> due() {
     if (!broadcast.leading() || !latest.era().equals(configurations.current())
-        || detector.awaitsFounders(latest.timeout())) {
+        || awaitsFounders()) {
       return Optional.empty();
     }
     boolean settled = !latest.isPending() && context.clock().nanos() - changedAt >= PAUSE_NANOS;
@@ -191,7 +210,7 @@ public final class AutomaticReconfigurer {
   }
 
   private Optional<Due> stepToGoal() {
-    return pursuit.filter(its -> its.goal().equals(goal.get())).flatMap(GoalPursuit::due);
+    return pursuit.filter(its -> its.goal().equals(goal())).flatMap(GoalPursuit::due);
   }
 
   private final class Request implements ChangeRequest {

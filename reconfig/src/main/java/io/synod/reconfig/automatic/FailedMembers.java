@@ -5,6 +5,9 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.register.RoundBasedRegister;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.Unfit;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.rules.Suspension;
@@ -18,7 +21,7 @@ import java.util.Optional;
  */
 record FailedMembers(
     NodeId self, RoundBasedRegister register, RoundBasedConsensus consensus, LatestEra latest,
-    FailureDetector detector, ReturningMembers returning) {
+    FailureDetector detector, MemberFacts.Source facts, ReturningMembers returning) {
   /** {@code pendingNanos} says for how long the last era has not become active. */
   Optional<Due> suspension(long pendingNanos) {
     long timeout = latest.timeout();
@@ -26,17 +29,12 @@ record FailedMembers(
     List<String> reasons = new ArrayList<>();
     List<Member> members = new ArrayList<>(latest.last().members());
     members.replaceAll(member -> {
-      Optional<FailureDetector.Failure> failure = member.role() == Role.ACCEPTOR
-          ? detector.failure(member.id(), timeout, urgent) : Optional.empty();
+      Optional<String> failure = member.role() == Role.ACCEPTOR && timeout > 0
+          ? failure(member.id(), timeout, urgent) : Optional.empty();
       if (failure.isEmpty()) {
         return member;
       }
-      reasons.add(member.id() + switch (failure.get()) {
-        case SILENT -> " does not answer";
-        case STORE_WITHOUT_VOTE -> " has no vote with its store";
-        case DOES_NOT_VOTE -> " does not vote";
-        case SICK -> " has a full or slow disk";
-      });
+      reasons.add(member.id() + " " + failure.get());
       return Suspension.suspend(latest.last(), member);
     });
     if (!hasAcceptor(members)) {
@@ -49,6 +47,19 @@ record FailedMembers(
     // A leader that is leaving must not hand everything to acceptors that may just have failed.
     return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && detector.isPresent(m.id()))
         ? latest.due(Kind.SUSPEND, members, reasons) : Optional.empty();
+  }
+
+  /** If the own disk is as bad, a suspension would only cost a replica. */
+  private Optional<String> failure(NodeId id, long timeout, boolean urgent) {
+    return detector.failure(id, timeout, urgent).map(failure -> switch (failure) {
+      case SILENT -> "does not answer";
+      case STORE_WITHOUT_VOTE -> "has no vote with its store";
+      case DOES_NOT_VOTE -> "does not vote";
+    }).or(() -> sickDisk(id).filter(any -> sickDisk(self).isEmpty()).map(Unfit::text));
+  }
+
+  private Optional<Unfit> sickDisk(NodeId id) {
+    return Fitness.sickDisk(facts.factsOf(id));
   }
 
   /** Whether writes wait for a suspension, which then does not wait for its time-out. */

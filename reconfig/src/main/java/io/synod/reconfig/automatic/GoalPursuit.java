@@ -6,7 +6,10 @@ import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Periods;
@@ -31,6 +34,7 @@ final class GoalPursuit {
   private final LatestEra latest;
   private final FailureDetector detector;
   private final ActiveConfiguration tracker;
+  private final MemberFacts.Source members;
   private final ReturningMembers returning;
   private final Periods periods;
   private final long begun;
@@ -48,7 +52,8 @@ final class GoalPursuit {
   private record Planned(Era era, NextStep.Facts facts, NextStep.Plan plan) {}
 
   GoalPursuit(NodeContext context, LatestEra latest, FailureDetector detector,
-      ActiveConfiguration tracker, ReturningMembers returning) {
+      ActiveConfiguration tracker, MemberFacts.Source members, ReturningMembers returning) {
+    this.members = members;
     this.context = context;
     this.latest = latest;
     this.detector = detector;
@@ -72,8 +77,8 @@ final class GoalPursuit {
     askThoseThatDoNotReport(roster);
     countSuspensions();
     SortedMap<NodeId, Condition> conditions = new TreeMap<>();
-    roster.outside().forEach(candidate -> conditions.put(candidate.id(),
-        detector.isAlive(candidate.id()) ? proven(candidate.id()) : Condition.AWAY));
+    roster.outside().forEach(candidate ->
+        conditions.put(candidate.id(), outside(candidate.id())));
     latest.last().members().forEach(member -> conditions.put(member.id(), examine(member)));
     NextStep.Facts facts = new NextStep.Facts(roster, context.self(), conditions);
     NextStep.Plan plan = planned.filter(last -> last.facts().equals(facts)).map(Planned::plan)
@@ -95,23 +100,45 @@ final class GoalPursuit {
     suspended.stream().filter(id -> !before.contains(id)).forEach(detector.records()::suspended);
   }
 
+  /** It gets the log only when it is invited. */
+  private Condition outside(NodeId id) {
+    if (!detector.isAlive(id)) {
+      return Condition.AWAY;
+    }
+    return Fitness.toVote(members.factsOf(id).given(Role.AUXILIARY)).isEmpty()
+        ? proven(id) : Condition.UNPROVEN;
+  }
+
   private Condition examine(Member member) {
     NodeId id = member.id();
+    MemberFacts facts = members.factsOf(id);
     boolean lacksVote = member.role().votes() && tracker.isWithoutVote(member);
-    boolean caughtUp = !member.role().learns() || returning.isBack(id);
-    boolean flaps = suspended.contains(id) && detector.flaps(id);
-    if (flaps || now() - begun >= timeout() && detector.failure(id, timeout(), false).isPresent()) {
-      if (lacksVote && caughtUp && detector.isAlive(id) && proven(id) == Condition.READY) {
+    boolean isSick = Fitness.sickDisk(facts).isPresent();
+    if (hasFailed(id, facts)) {
+      if (lacksVote && detector.isAlive(id) && proven(id) == Condition.READY
+          && (!member.role().learns() || returning.isBack(id, facts.given(member.role())))) {
         return Condition.EMPTIED;
       } else if (!lacksVote) {
         detector.records().failedGoal(id);
       }
-      return Condition.FAILED;
+      return isSick && detector.isAlive(id) ? Condition.INCURABLE : Condition.FAILED;
     } else if (lacksVote || suspended.contains(id) || !detector.isAlive(id)) {
       return Condition.AWAY;
+    } else if (isSick) {
+      return Condition.SICK;
     }
-    return member.role().votes() || caughtUp && tracker.couldVote(id)
-        ? proven(id) : Condition.UNPROVEN;
+    return member.role().votes() || returning.isBack(id, facts) ? proven(id) : Condition.UNPROVEN;
+  }
+
+  private boolean hasFailed(NodeId id, MemberFacts facts) {
+    if (suspended.contains(id) && detector.flaps(id)) {
+      return true;
+    }
+    boolean hasWatched = now() - begun >= timeout();
+    // A member in a crash loop may win the election at each start, so that no leader lasts.
+    return hasWatched && detector.failure(id, timeout(), false).isPresent()
+        || (hasWatched || facts.keepsFailing()) && detector.downtime(id) >= timeout()
+            && Fitness.toVote(facts).filter(reason -> !reason.soonPasses()).isPresent();
   }
 
   private Condition proven(NodeId id) {

@@ -1,13 +1,13 @@
 package io.synod.reconfig.automatic;
 
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.rules.Suspension;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,25 +18,17 @@ import java.util.Optional;
  * configuration names its store. Other learners are left alone.
  */
 final class ReturningMembers {
-  /** A member has caught up if it has what was decided so many roll calls ago. */
-  private static final int CALLS_BEHIND = 10;
-
   private final LatestEra latest;
   private final FailureDetector detector;
   private final ActiveConfiguration tracker;
-  private final ArrayDeque<InstanceId> decided = new ArrayDeque<>();
+  private final MemberFacts.Source facts;
 
-  ReturningMembers(LatestEra latest, FailureDetector detector, ActiveConfiguration tracker) {
+  ReturningMembers(LatestEra latest, FailureDetector detector, ActiveConfiguration tracker,
+      MemberFacts.Source facts) {
+    this.facts = facts;
     this.latest = latest;
     this.detector = detector;
     this.tracker = tracker;
-  }
-
-  void onRollCall(InstanceId decidedNow) {
-    decided.add(decidedNow);
-    if (decided.size() > CALLS_BEHIND) {
-      decided.poll();
-    }
   }
 
   Optional<Due> restoration() {
@@ -54,16 +46,17 @@ final class ReturningMembers {
 
   boolean isRestorable(Member member) {
     return latest.timeout() > 0 && Suspension.of(latest.last(), member.id())
-        && isBack(member.id()) && tracker.couldVote(member.id());
+        && isBack(member.id(), facts.factsOf(member.id()));
   }
 
   /** It may have to say so itself: a leader with a new store need not have met its old one. */
   private boolean hasRejoined(Member member) {
     return latest.rejoins() && member.role().votes() && tracker.isWithoutVote(member)
-        && isBack(member.id());
+        && isBack(member.id(), facts.factsOf(member.id()).given(member.role()));
   }
 
-  boolean isBack(NodeId id) {
-    return detector.isBack(id, latest.timeout()) && !tracker.decided(id).before(decided.peek());
+  /** Whether that member has no reason to stay without a vote, with these facts. */
+  boolean isBack(NodeId id, MemberFacts its) {
+    return detector.isBack(id, latest.timeout()) && Fitness.toVote(its).isEmpty();
   }
 }

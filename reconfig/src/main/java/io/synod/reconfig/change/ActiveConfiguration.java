@@ -200,7 +200,7 @@ public final class ActiveConfiguration {
    * gone.
    */
   public void remind(NodeId id) {
-    if (!configurations.active().equals(Era.ZERO)) {
+    if (!configurations.active().equals(Era.ZERO) || !broadcast.decided().equals(InstanceId.NONE)) {
       ask(id);
     }
   }
@@ -282,6 +282,17 @@ public final class ActiveConfiguration {
     announce(configurations.active(), now);
   }
 
+  /**
+   * For an empty store that cannot be one of these founders: takes era 0 from the cluster, in the
+   * place of its file. Returns the era if that changes it.
+   */
+  public Optional<ConfigurationActivated> takeFounders(Configuration founders) {
+    Configuration before = configurations.activeConfiguration();
+    configurations.learn(Era.ZERO, founders);
+    return Optional.of(new ConfigurationActivated(Era.ZERO, configurations.activeConfiguration()))
+        .filter(now -> !now.configuration().equals(before));
+  }
+
   /** Returns the era if it is new to this node. Otherwise the message asks for its progress. */
   public Optional<ConfigurationActivated> onMessage(NodeId from, ConfigurationActive message) {
     if (message.era().compareTo(configurations.active()) > 0) {
@@ -333,7 +344,8 @@ public final class ActiveConfiguration {
             .filter(member -> member.role().votes() && !replaced(member)).isPresent();
   }
 
-  /** Whether a suspended member knows the active era, and has not said that it cannot vote yet. */
+  /** @deprecated Ask {@code Fitness.toVote}. */
+  @Deprecated
   public boolean couldVote(NodeId id) {
     return recorded(id, configurations.active()) && !saysWithoutVote.test(id);
   }

@@ -1,15 +1,16 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
-import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ReplicaComparison;
+import io.synod.peers.fitness.Unfit;
 import io.synod.reconfig.rules.Suspension;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,31 +23,28 @@ import java.util.function.LongSupplier;
  * an earlier message may have come from a store that is now lost.
  */
 final class JoiningMembers {
-  /**
-   * The number of earlier positions that are kept: a new member must have learned what was decided
-   * then. They cover a second, because the reports of a distant member are old when they arrive.
-   */
-  private static final int BEHIND = 200;
-
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
   private final Configuration active;
   private final Configuration wanted;
   private final ChangeRequest.Kind kind;
   private final LongSupplier sinceNanos;
-  private final ArrayDeque<InstanceId> decided = new ArrayDeque<>();
+  private final MemberFacts.Source facts;
+  private final ReplicaComparison comparison;
+  private Optional<ReplicaComparison.Round> round = Optional.empty();
 
   /** {@code sinceNanos} returns the time since the change was requested. */
-  JoiningMembers(
-      TotalOrderBroadcast broadcast, ActiveConfiguration tracker, Configuration active,
-      Configuration wanted, ChangeRequest.Kind kind, LongSupplier sinceNanos) {
+  JoiningMembers(TotalOrderBroadcast broadcast, ActiveConfiguration tracker,
+      NodeServices node, Configuration active, Configuration wanted,
+      ChangeRequest.Kind kind, LongSupplier sinceNanos) {
+    this.facts = node.facts();
+    this.comparison = node.comparison();
     this.kind = kind;
     this.broadcast = broadcast;
     this.tracker = tracker;
     this.active = active;
     this.wanted = wanted;
     this.sinceNanos = sinceNanos;
-    decided.add(broadcast.decided());
   }
 
   Configuration wanted() {
@@ -132,36 +130,52 @@ final class JoiningMembers {
 
   /** Called regularly: asks the members that are behind for their progress. */
   void tick() {
-    late(decided.peek()).forEach(this::ask);
+    late().forEach(this::ask);
     // A new auxiliary reports only on request.
     wanted.auxiliaries().stream().filter(id -> isNew(id) && !tracker.detector().isFresh(id))
         .forEach(this::ask);
-    decided.add(broadcast.decided());
-    if (decided.size() > BEHIND) {
-      decided.poll();
-    }
   }
 
-  /** Whether all of them have learned what was decided a short while ago. */
+  /** Whether all of them are fit for their roles. */
   boolean ready() {
-    return late(decided.peek()).isEmpty();
+    return late().isEmpty();
   }
 
   private static boolean matters(Member member) {
     return member.role().votes() || member.role().leads();
   }
 
-  private List<NodeId> late(InstanceId least) {
-    List<NodeId> late = new ArrayList<>();
-    for (Member member : wanted.members()) {
-      boolean must = matters(member) && isNew(member.id());
-      boolean behind = member.role().leads() && tracker.decided(member.id()).before(least);
-      boolean unheard = mustAnswer(member) && !heardSince(member);
-      if (unheard || must && (tracker.store(member.id()).isEmpty() || behind)) {
-        late.add(member.id());
-      }
+  private List<NodeId> late() {
+    return wanted.members().stream()
+        .filter(m -> mustAnswer(m) && !heardSince(m) || unfit(m).isPresent())
+        .map(Member::id).toList();
+  }
+
+  private Optional<Unfit> unfit(Member member) {
+    return !matters(member) || !isNew(member.id()) ? Optional.empty()
+        : Fitness.toVote(
+            facts.factsSince(member.id(), sinceNanos.getAsLong()).given(member.role()));
+  }
+
+  /** Why the differences between replicas forbid the change, once they are compared. */
+  Optional<String> objection() {
+    return round.filter(ReplicaComparison.Round::isDone)
+        .flatMap(ReplicaComparison.Round::objection);
+  }
+
+  /**
+   * Begins to compare the replicas that get a vote; true when nothing speaks against them. A vote
+   * that automation gives back replaces no replica, and must not wait for a hash.
+   */
+  boolean areCompared() {
+    if (kind.asksMembers() && round.isEmpty()) {
+      round = Optional.of(comparison.compare(wanted, newcomers()));
     }
-    return late;
+    return round.map(ReplicaComparison.Round::isDone).orElse(true) && objection().isEmpty();
+  }
+
+  private List<NodeId> newcomers() {
+    return wanted.ids().stream().filter(id -> wanted.mayLead(id) && isNew(id)).toList();
   }
 
   /** Members that are gone, or do not answer at their new address. */
@@ -174,12 +188,12 @@ final class JoiningMembers {
 
   /** The members that are not ready, and the reasons. */
   String behind() {
-    InstanceId least = decided.peek();
     List<String> each = new ArrayList<>();
-    for (NodeId id : late(least)) {
-      boolean heard = wanted.member(id).filter(this::heardSince).isPresent();
-      each.add(broadcast.progressOf(id).filter(report -> heard).map(NodeProgress::decided)
-          .map(d -> id + " has learned up to instance " + d + " of " + broadcast.decided())
+    for (NodeId id : late()) {
+      Member member = wanted.member(id).orElseThrow();
+      each.add(unfit(member).filter(why -> heardSince(member))
+          .map(why -> why != Unfit.BEHIND ? id + " " + why.text() : id + " has learned up to"
+              + " instance " + tracker.decided(id) + " of " + broadcast.decided())
           .orElse("no message from " + id + " yet"));
     }
     return "waiting for new members to catch up: " + String.join(", ", each);

@@ -2,10 +2,17 @@ package io.synod.reconfig.change;
 
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.Unfit;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The data from which the plan of a change is computed.
  *
+ * @param members the facts about each node of {@code status}
  * @param decided the last decided instance that this node knows
  * @param retained the first instance whose decision is still in memory; a node that needs
  *     earlier ones receives the snapshot
@@ -14,5 +21,15 @@ import io.synod.api.model.InstanceId;
  * @param logBytes size of the decisions since then
  */
 public record PlanInput(
-    MembershipStatus status, InstanceId decided, InstanceId retained, InstanceId snapshot,
-    long snapshotBytes, long logBytes, int logFormat) {}
+    MembershipStatus status, Map<NodeId, MemberFacts> members, InstanceId decided,
+    InstanceId retained, InstanceId snapshot, long snapshotBytes, long logBytes, int logFormat) {
+  /** Empty for a node that is neither a member nor a candidate. */
+  public Optional<MemberFacts> member(NodeId id) {
+    return Optional.ofNullable(members.get(id));
+  }
+
+  /** Why that node does not count for a quorum now. */
+  public Optional<Unfit> unfit(NodeId id) {
+    return member(id).map(Fitness::forQuorum).orElse(Optional.of(Unfit.SILENT));
+  }
+}

@@ -7,6 +7,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
@@ -21,6 +22,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.fitness.Fitness;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.ChangeSettings;
@@ -29,12 +31,10 @@ import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -53,6 +53,7 @@ public final class ReconfigurationCoordinator {
   private static final long SAME_STORE_NANOS = Duration.ofSeconds(3).toNanos();
 
   private static final String ANOTHER = "another change is not finished: ";
+  private static final String COMPARING = "comparing the new replicas with that of the leader";
   private static final String AUTOMATIC = "waiting for an automatic change of roles: ";
 
   private final NodeContext context;
@@ -61,11 +62,11 @@ public final class ReconfigurationCoordinator {
   private final WeakLeaderElection election;
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
-  private Function<NodeId, Optional<String>> whySilent = id -> Optional.empty();
   private final DecidedChanges decided;
   private final MasterInspection inspection;
   private final MemberInspection members;
-  private final Predicate<NodeId> leftBehind;
+  private final NodeServices node;
+  private final Formats formats;
   private Change running;
   private Timers.Timer timer;
 
@@ -99,7 +100,7 @@ public final class ReconfigurationCoordinator {
     private long answeredAt;
 
     Change(Configuration wanted, Era expected, ChangeRequest request) {
-      this.joiningMembers = new JoiningMembers(broadcast, tracker,
+      this.joiningMembers = new JoiningMembers(broadcast, tracker, node,
           configurations.known(expected).orElse(wanted), wanted, request.kind(), this::since);
       this.expected = expected;
       this.makes = expected.next();
@@ -120,12 +121,12 @@ public final class ReconfigurationCoordinator {
     }
   }
 
-  /** {@code leftBehind} names the processes that lack votes which passive acceptors deleted. */
   public ReconfigurationCoordinator(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      MemberInspection members, Predicate<NodeId> leftBehind, Formats formats) {
+      MemberInspection members, NodeServices node, Formats formats) {
     this.members = members;
-    this.leftBehind = leftBehind;
+    this.node = node;
+    this.formats = formats;
     this.context = context;
     this.configurations = layers.configurations();
     this.consensus = layers.consensus();
@@ -192,6 +193,8 @@ public final class ReconfigurationCoordinator {
       request.done(new ChangeOutcome.NotLeader(election.leader()));
     } else if (mustWaitForAutomaticChange(expected, wanted)) {
       request.postponed(AUTOMATIC + doing().orElseThrow());
+    } else if (unreadableName(wanted).isPresent() && !formats.logHas(Feature.TOO_LARGE_ENTRIES)) {
+      request.postponed("waiting for the first level of the new cluster");
     } else {
       refusal(expected, wanted).ifPresentOrElse(
           reason -> request.done(new ChangeOutcome.Refused(reason)),
@@ -290,7 +293,15 @@ public final class ReconfigurationCoordinator {
   }
 
   private Optional<String> validationError(Configuration wanted) {
-    return members.ownRefusal(configurations.configuration(configurations.current()), wanted);
+    return unreadableName(wanted).or(
+        () -> members.ownRefusal(configurations.configuration(configurations.current()), wanted));
+  }
+
+  private Optional<String> unreadableName(Configuration wanted) {
+    List<NodeId> added = new ArrayList<>(wanted.ids());
+    added.removeAll(configurations.activeConfiguration().ids());
+    return Feature.refusalOfNames(added, Feature.NEW_LOG)
+        .filter(why -> !formats.logHas(Feature.DOTTED_NAMES));
   }
 
   /** A node has reported its progress, or this node has recorded an era. */
@@ -369,8 +380,11 @@ public final class ReconfigurationCoordinator {
     change.doing = lacks.isEmpty() ? awaited : lacks;
     List<Member> unheard = change.since() < GONE_NANOS
         ? List.of() : change.joiningMembers.unheard();
-    if (!unheard.isEmpty()) {
-      end(change, ChangeText.refusal(unheard, whySilent));
+    Optional<String> objection = change.joiningMembers.objection();
+    if (objection.isPresent()) {
+      end(change, new ChangeOutcome.Refused(objection.get() + "; nothing was changed"));
+    } else if (!unheard.isEmpty()) {
+      end(change, ChangeText.refusal(unheard, node.whySilent()));
     } else if (lacks.isEmpty() && changesNothing(change)) {
       refuseSame(change);
     } else if (change.doing.isEmpty()) {
@@ -468,7 +482,8 @@ public final class ReconfigurationCoordinator {
   }
 
   private boolean answers(NodeId id) {
-    return tracker.detector().isAlive(id) && !leftBehind.test(id);
+    return tracker.detector().isAlive(id)
+        && Fitness.votesForChange(node.facts().factsOf(id).given(Role.ACCEPTOR));
   }
 
   /** After the change, those that have not met would take each other for emptied members. */
@@ -490,20 +505,24 @@ public final class ReconfigurationCoordinator {
     boolean leaves = !wanted.mayLead(self) && change.before.mayLead(self);
     boolean untried = change.joiningMembers.moves(self) && change.request.comesFrom(self)
         && !others.isEmpty();
-    Optional<NodeId> successor = others.stream()
+    List<NodeId> staying = others.stream()
         .filter(m -> m.role().leads() && wanted.mayLead(m.id()) && !tracker.isWithoutVote(m))
-        .map(Member::id).filter(configurations.activeConfiguration()::mayLead)
-        .max(Comparator.comparing(tracker::decided));
-    if (successor.isPresent() && (leaves || untried && rules().node().fixedLeader().isEmpty())) {
-      context.log().info("handing leadership to " + successor.get() + ", because the change "
-          + (leaves ? "removes" : "moves") + " this node");
-      election.transferTo(successor.get());
+        .map(Member::id).filter(configurations.activeConfiguration()::mayLead).toList();
+    Optional<NodeId> successor = leaves || untried && rules().node().fixedLeader().isEmpty()
+        ? node.handover().toOneOf(
+            staying, "the change " + (leaves ? "removes" : "moves") + " this node")
+        : Optional.empty();
+    if (successor.isPresent()) {
       end(change, new ChangeOutcome.NotLeader(successor));
     } else if (untried) {
       end(change, new ChangeOutcome.Refused(
           self + " cannot try its own new address: send this request to " + others.get(0).id()));
-    } else {
+    } else if (change.joiningMembers.areCompared()) {
       prepareAuthority(change);
+    } else if (change.overdue()) {
+      end(change, new ChangeOutcome.Refused("not in time: " + COMPARING));
+    } else {
+      change.doing = COMPARING;
     }
   }
 
@@ -566,10 +585,5 @@ public final class ReconfigurationCoordinator {
   private void report(ChangeRequest request, Era era, ChangeOutcome outcome) {
     context.log().info(ChangeText.sentence(era, outcome));
     request.done(outcome);
-  }
-
-  /** Sets what says why a node that runs cannot be heard. Set once, before the start. */
-  public void explainSilenceWith(Function<NodeId, Optional<String>> reasons) {
-    whySilent = reasons;
   }
 }

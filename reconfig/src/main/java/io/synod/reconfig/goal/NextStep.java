@@ -87,16 +87,16 @@ public final class NextStep {
         .filter(step -> count == now.shortage() || gain(step) > 0);
   }
 
-  /** All that stay must answer. Among equal choices, the leader and the first candidates stay. */
+  /** All that stay must count. Among equal choices, the leader and the first candidates stay. */
   private Optional<Step> shrink() {
     List<NodeId> order = now.candidates(Role.ACCEPTOR);
     int wanted = now.goal().acceptors();
-    if (now.shortage() >= 0 || order.stream().filter(this::answers).count() < wanted) {
+    if (now.shortage() >= 0 || order.stream().filter(this::counts).count() < wanted) {
       return Optional.empty();
     }
     List<NodeId> acceptors = now.members(Role.ACCEPTOR);
     List<NodeId> living = acceptors.stream().filter(id -> !condition(id).hasFailed())
-        .sorted(Comparator.comparing((NodeId id) -> !answers(id))
+        .sorted(Comparator.comparing((NodeId id) -> !counts(id))
             .thenComparing(id -> !order.contains(id))
             .thenComparing(id -> !id.equals(facts.leader())).thenComparing(order::indexOf))
         .toList();
@@ -104,7 +104,7 @@ public final class NextStep {
         .map(staying -> acceptors.stream().filter(id -> !staying.contains(id)).toList())
         .map(leaving -> resized(now.with(leaving, Role.LEARNER), List.of())))
         .filter(step -> new Roster(now.goal(), step.wanted()).members(Role.ACCEPTOR).stream()
-            .allMatch(this::answers));
+            .allMatch(this::counts));
   }
 
   /** A site may have been away when the votes were given. This ends, because strength rises. */
@@ -137,7 +137,7 @@ public final class NextStep {
   /** The goal asks for other quorums only if none of its candidates would keep them. */
   private Optional<Step> move(Role role) {
     List<NodeId> leaving = now.unwanted(role).stream()
-        .sorted(Comparator.comparing(this::answers).thenComparing(facts.leader()::equals)).toList();
+        .sorted(Comparator.comparing(this::counts).thenComparing(facts.leader()::equals)).toList();
     List<NodeId> possible = new ArrayList<>(now.spares(role));
     List<NodeId> ready = ready(possible);
     now.toAdd().stream().filter(now.candidates(role)::contains).forEach(possible::add);
@@ -206,7 +206,8 @@ public final class NextStep {
   /** How many more failures are tolerated, now and when all are back, whichever is less. */
   private int gain(Step step) {
     Configuration before = now.configuration();
-    return Math.min(tolerated(step.wanted(), answersAfter(step)) - tolerated(before, this::answers),
+    Predicate<NodeId> countsAfter = id -> counts(id) || step.newcomers().contains(id);
+    return Math.min(tolerated(step.wanted(), countsAfter) - tolerated(before, this::counts),
         tolerated(Suspension.lifted(step.wanted()), any -> true)
             - tolerated(Suspension.lifted(before), any -> true));
   }
@@ -230,6 +231,10 @@ public final class NextStep {
 
   private boolean answers(NodeId id) {
     return condition(id).answers();
+  }
+
+  private boolean counts(NodeId id) {
+    return condition(id).counts();
   }
 
   private Predicate<NodeId> answersAfter(Step step) {

@@ -7,12 +7,13 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.peers.fitness.Unfit;
 import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The members of a configuration as a goal sees them: a suspended one is still an acceptor. */
@@ -88,7 +89,7 @@ public record Roster(MemberGoal goal, Configuration configuration) {
   }
 
   /** Each difference from the goal, as a sentence. */
-  public List<String> gaps(Predicate<NodeId> isAway) {
+  public List<String> gaps(Function<NodeId, Optional<Unfit>> trouble) {
     List<String> gaps = new ArrayList<>();
     if (shortage() != 0) {
       gaps.add("there are " + members(Role.ACCEPTOR).size() + " acceptors instead of "
@@ -101,8 +102,10 @@ public record Roster(MemberGoal goal, Configuration configuration) {
     }
     for (Role role : List.of(Role.ACCEPTOR, Role.AUXILIARY, Role.LEARNER)) {
       String the = "the " + role.name().toLowerCase(Locale.ROOT) + " ";
-      unwanted(role).forEach(id -> gaps.add(the + id + " has yet to give up that role"));
-      members(role).stream().filter(isAway).forEach(id -> gaps.add(the + id + aboutAbsence(role)));
+      unwanted(role).forEach(id -> gaps.add(the + id + " has yet to give up that role"
+          + (role.learns() || spares(role).isEmpty() ? "" : " to one of " + spares(role))));
+      members(role).forEach(
+          id -> trouble.apply(id).ifPresent(why -> gaps.add(the + id + about(why, role))));
     }
     for (Seat seat : goal.candidates()) {
       Optional<Member> member = configuration.member(seat.id());
@@ -118,11 +121,14 @@ public record Roster(MemberGoal goal, Configuration configuration) {
     return gaps;
   }
 
-  private String aboutAbsence(Role role) {
+  private String about(Unfit why, Role role) {
+    boolean isAway = why == Unfit.SILENT || why == Unfit.NO_VOTE;
+    String what = " " + (isAway && role.votes() ? "does not vote" : why.text());
+    String repair = isAway ? "start it" : "repair it";
     if (!role.votes()) {
-      return " does not answer: start it, or take it out of the goal";
+      return what + ": " + repair + ", or take it out of the goal";
     }
-    return substitutes(role).isEmpty() ? " does not vote, and there is no spare candidate: start it"
-        : " does not vote, and is to be replaced after " + goal.replaceAfter().toSeconds() + " s";
+    return what + (substitutes(role).isEmpty() ? ", and there is no spare candidate: " + repair
+        : ", and is to be replaced after " + goal.replaceAfter().toSeconds() + " s");
   }
 }

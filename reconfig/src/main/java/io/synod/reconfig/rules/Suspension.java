@@ -34,6 +34,12 @@ public final class Suspension {
         || store.isStore() && WITH_REAL_STORES.contains(configuration.quorum());
   }
 
+  /** Whether that node votes or leads, or is only suspended from it. */
+  public static boolean countsOn(Configuration configuration, NodeId id) {
+    return configuration.member(id).filter(member -> member.role() != Role.LEARNER).isPresent()
+        || of(configuration, id);
+  }
+
   /** The suspended members, in order. */
   public static List<NodeId> in(Configuration configuration) {
     return configuration.ids().stream().filter(id -> of(configuration, id)).toList();

@@ -2,7 +2,6 @@ package io.synod.reconfig.rules;
 
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.membership.ChangePlan;
-import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
@@ -161,11 +160,5 @@ public final class Tolerance {
     List<NodeId> silent = members().stream().filter(available.negate()).sorted().toList();
     List<NodeId> loss = smallestLoss(new TreeSet<>(silent));
     return new ChangePlan.FaultTolerance(configuration, loss.size() - 1, silent, loss, confirming);
-  }
-
-  /** Whether a member answers, with its vote if the active configuration gives it one. */
-  public static boolean isAvailable(Configuration active, MemberStatus member) {
-    return active.acceptors().contains(member.id()) ? member.isVoting()
-        : member.isHeard() || member.reserve();
   }
 }

@@ -1,12 +1,22 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.format.Formats;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.peers.fitness.LogHistory;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ReplicaComparison;
+import io.synod.peers.timing.Durations;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Makes the coordinator of a node whose other plugins are those of {@code multi-paxos}. */
@@ -24,6 +34,63 @@ final class Coordinators {
         layers.quorums(), NodeTraits.of(Map.of(), context.settings()).running(layers));
     Formats formats = Formats.ofPeers((peer, feature) -> true);
     return new ReconfigurationCoordinator(context, layers, tracker,
-        new MemberInspection(context, rules, tracker, formats), leftBehind, formats);
+        new MemberInspection(context, rules, tracker, formats),
+        new NodeServices(new Facts(layers, tracker, leftBehind), (staying, because) -> {
+          Optional<NodeId> best = staying.stream().max(Comparator.comparing(tracker::decided));
+          best.ifPresent(layers.election()::transferTo);
+          return best;
+        }, new AllAlike(), id -> Optional.empty()), formats);
+  }
+
+  private static final class AllAlike implements ReplicaComparison, ReplicaComparison.Round {
+    @Override
+    public Optional<String> objection(Configuration wanted, List<NodeId> newcomers) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> objection() {
+      return Optional.empty();
+    }
+
+    @Override
+    public ReplicaComparison.Round compare(Configuration wanted, List<NodeId> newcomers) {
+      return this;
+    }
+
+    @Override
+    public boolean isDone() {
+      return true;
+    }
+  }
+
+  /** Those of members with good disks, from the reports that the test gives the broadcast. */
+  private static final class Facts implements MemberFacts.Source {
+    private final ProtocolStack layers;
+    private final ActiveConfiguration tracker;
+    private final Predicate<NodeId> leftBehind;
+    private final LogHistory<InstanceId> history;
+
+    Facts(ProtocolStack layers, ActiveConfiguration tracker, Predicate<NodeId> leftBehind) {
+      this.layers = layers;
+      this.tracker = tracker;
+      this.leftBehind = leftBehind;
+      this.history = new LogHistory<>(layers.context().clock(), Durations.WATCH);
+    }
+
+    @Override
+    public MemberFacts factsOf(NodeId id) {
+      return factsSince(id, Durations.WATCH);
+    }
+
+    @Override
+    public MemberFacts factsSince(NodeId id, long nanosAgo) {
+      history.add(layers.broadcast().decided());
+      InstanceId due = history.ago(Math.min(nanosAgo, Durations.WATCH)).orElseThrow();
+      MemberFacts.Log log = leftBehind.test(id) ? MemberFacts.Log.LEFT_BEHIND
+          : tracker.decided(id).before(due) ? MemberFacts.Log.BEHIND : MemberFacts.Log.CAUGHT_UP;
+      return new MemberFacts(Role.ACCEPTOR, tracker.detector().isAlive(id), false,
+          MemberFacts.Disk.GOOD, log, true, false, false, false);
+    }
   }
 }

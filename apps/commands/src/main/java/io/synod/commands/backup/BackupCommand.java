@@ -7,6 +7,7 @@ import io.synod.commands.cli.IoErrors;
 import io.synod.commands.cli.JsonLine;
 import io.synod.commands.cli.Progress;
 import io.synod.commands.cli.Table;
+import io.synod.commands.client.AdminClient;
 import io.synod.commands.client.AdminConnection;
 import io.synod.commands.client.GroupOption;
 import io.synod.commands.client.RemoteGroups;
@@ -56,7 +57,7 @@ public final class BackupCommand implements Callable<Integer> {
   private Path file;
 
   @Option(names = "--force",
-      description = "saves the state of this very replica, even if a majority has another one")
+      description = "at a host: saves its own replica of the group, and never that of a peer")
   private boolean force;
 
   @Option(names = "--json", description = "prints one JSON object as the last line")
@@ -76,6 +77,7 @@ public final class BackupCommand implements Callable<Integer> {
       BackupHeader header = BackupFile.check(part).header();
       new UserDisk().moveDurably(part, file);
       report(header);
+      warnOfDifferences();
       return ExitCodes.DONE;
     } catch (CommandFailedException e) {
       if (RemoteGroups.areNeeded(e)) {
@@ -132,6 +134,7 @@ public final class BackupCommand implements Callable<Integer> {
     warnings.addAll(DefaultApplication.installed().hosts().gapsIn(index));
     int groups = index.groups().size();
     ConfigurationLoader.warn(warnings, spec.commandLine().getErr());
+    warnOfDifferences();
     if (json) {
       new JsonLine().put("groups", groups).put("bytes", bytes).put("warnings", warnings)
           .print(out);
@@ -139,6 +142,20 @@ public final class BackupCommand implements Callable<Integer> {
       new Table("groups", "bytes", "directory").row(groups, bytes, file).print(out);
     }
     return ExitCodes.DONE;
+  }
+
+  private void warnOfDifferences() {
+    String divergence;
+    try {
+      divergence = admin.client().get(group.path("/status"), AdminClient.SHOW).path("divergence")
+          .asText("none");
+    } catch (CommandFailedException e) {
+      return; // the backup is complete
+    }
+    if (!divergence.equals("none")) {
+      ConfigurationLoader.warn(List.of("the replicas differ, and this backup has the state of only"
+          + " one, which may be wrong: see 'synod status'"), spec.commandLine().getErr());
+    }
   }
 
   private void report(BackupHeader header) throws IOException {

@@ -1,7 +1,7 @@
 package io.synod.commands.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.synod.admin.ChangeRequest;
+import io.synod.api.message.KnownError;
 import io.synod.api.transport.PeerAddress;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.IoErrors;
@@ -237,7 +237,7 @@ public final class AdminClient {
   private CommandFailedException refusal(JsonNode body) {
     String why = body.path("error").asText(body.toString());
     return CommandFailedException.failed(server + ": " + why
-        + (why.startsWith(ChangeRequest.UNKNOWN_KIND)
+        + (KnownError.of(why) == KnownError.UNKNOWN_CHANGE
             ? ". This node runs an earlier release: upgrade it, or ask another node" : ""));
   }
 

@@ -3,6 +3,7 @@ package io.synod.commands.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.admin.AdminRoute;
 import io.synod.api.host.GroupId;
+import io.synod.api.message.KnownError;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.Progress;
 import io.synod.runtime.host.backup.BackupIndex;
@@ -25,7 +26,7 @@ public record RemoteGroups(AdminClient client, Progress progress) implements Clu
 
   /** Whether a host has refused a request only because it names no group. */
   public static boolean areNeeded(CommandFailedException refusal) {
-    return refusal.getMessage().contains(AdminRoute.MANY_GROUPS);
+    return KnownError.of(refusal.getMessage()) == KnownError.NEEDS_GROUP;
   }
 
   @Override
@@ -43,7 +44,8 @@ public record RemoteGroups(AdminClient client, Progress progress) implements Clu
     try {
       client.download(path, bytes);
     } catch (CommandFailedException e) {
-      throw new IOException(!e.getMessage().contains("there is no " + path) ? e.getMessage()
+      throw new IOException(KnownError.of(e.getMessage()) != KnownError.UNKNOWN_PATH
+          ? e.getMessage()
           : "this host runs an earlier release: upgrade it, or name each group with --group", e);
     }
     return bytes.toByteArray();

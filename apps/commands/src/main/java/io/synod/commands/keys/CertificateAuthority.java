@@ -117,6 +117,13 @@ public final class CertificateAuthority {
    */
   public Path issue(Identity identity, List<String> hosts, Duration validity, boolean listed)
       throws IOException, GeneralSecurityException {
+    return issue(
+        identity, hosts, validity, listed ? List.of(ClientCertificate.LISTED) : List.of());
+  }
+
+  /** The same for a certificate with these further URIs. */
+  Path issue(Identity identity, List<String> hosts, Duration validity, List<String> uris)
+      throws IOException, GeneralSecurityException {
     X509Certificate certificate = certificate();
     KeyPair pair = keyPair();
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
@@ -131,17 +138,15 @@ public final class CertificateAuthority {
     builder.addExtension(Extension.authorityKeyIdentifier, false,
         ids.createAuthorityKeyIdentifier(certificate));
     builder.addExtension(Extension.subjectAlternativeName, false,
-        names(identity, node ? hosts : List.of(), listed));
+        names(identity, node ? hosts : List.of(), uris));
     return PemFiles.write(
         directory, identity, sign(builder, key), authorities, pair.getPrivate());
   }
 
-  private static GeneralNames names(Identity identity, List<String> hosts, boolean listed) {
+  private static GeneralNames names(Identity identity, List<String> hosts, List<String> uris) {
     List<GeneralName> names = new ArrayList<>();
     names.add(new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri()));
-    if (listed) {
-      names.add(new GeneralName(GeneralName.uniformResourceIdentifier, ClientCertificate.LISTED));
-    }
+    uris.forEach(uri -> names.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri)));
     if (identity.role() == Role.NODE) {
       LOCAL.forEach(host -> names.add(host(host)));
       hosts.stream().filter(host -> !LOCAL.contains(host)).forEach(host -> names.add(host(host)));

@@ -71,6 +71,8 @@ public final class KeysCommand implements Callable<Integer> {
             + " which they reach the node."},
       footer = {"", "Example: synod keys node --dir keys n1@db1.example.com,10.0.0.1 n2"})
   int node(
+      @Option(names = "--admin", description = "also names the node as a user with the role admin,"
+          + " so that it can add itself; that role outlasts its membership") boolean admin,
       @Parameters(arity = "1..*", paramLabel = "ID[@HOST,…]",
           description = "ids of nodes (synod.node), and their hosts") List<String> nodes) {
     return creating(() -> {
@@ -78,9 +80,10 @@ public final class KeysCommand implements Callable<Integer> {
       List<Path> created = new ArrayList<>();
       for (String node : nodes) {
         String[] parts = node.split("@", 2);
-        created.add(authority.issue(Identity.node(name(parts[0])),
+        String id = name(parts[0]);
+        created.add(authority.issue(Identity.node(id),
             parts.length == 1 ? List.of() : List.of(parts[1].split(",")), Duration.ofDays(days),
-            false));
+            admin ? List.of(new Identity(Role.ADMIN, id).uri()) : List.of()));
       }
       return created;
     });

@@ -12,11 +12,13 @@ import io.synod.commands.cli.Table;
 import io.synod.commands.client.AdminClient;
 import io.synod.commands.client.AdminConnection;
 import io.synod.commands.client.GroupOption;
+import io.synod.commands.node.ConfigurationLoader;
 import io.synod.commands.node.OptionValues;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.text.SettingText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,6 +102,10 @@ public final class LimitsCommand implements Callable<Integer> {
           .row("max-result", size(limits, "maxResult"))
           .row("max-kept-results", size(limits, "maxKeptResults"))
           .row("max-data", size(limits, "maxData")).print(spec.commandLine().getOut());
+    }
+    if (!limits.path("maxDataApplies").asBoolean(true)) {
+      ConfigurationLoader.warn(List.of("max-data does not apply to this state machine, as to any"
+          + " typed state: let its commands check a limit"), spec.commandLine().getErr());
     }
     return ExitCodes.DONE;
   }

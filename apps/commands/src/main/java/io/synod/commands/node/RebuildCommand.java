@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "rebuild", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Replaces the data of one replica by a copy from another.",
       "Use it when their states differ. The replica goes on voting, but serves no requests until",
-      "the copy is complete. Its own state is lost, unless 'synod backup --force' has saved it."},
+      "the copy is complete. Its own state is lost, unless 'synod backup' has saved it."},
     footer = {"", "Example: synod rebuild n3 --from n1 --server 127.0.0.1:8373"})
 public final class RebuildCommand implements Callable<Integer> {
   /** The node gives up by itself if the copy stands still. */
@@ -35,7 +35,7 @@ public final class RebuildCommand implements Callable<Integer> {
   private String name;
 
   @Option(names = "--from", required = true, paramLabel = "NAME",
-      description = "a node or host with the right state")
+      description = "a node or host with the right state, even if it is in the minority")
   private String source;
 
   @Mixin

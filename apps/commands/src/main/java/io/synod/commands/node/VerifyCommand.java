@@ -1,6 +1,7 @@
 package io.synod.commands.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.admin.AdminRoute;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.ExitCodes;
 import io.synod.commands.cli.JsonLine;
@@ -14,6 +15,7 @@ import io.synod.runtime.host.backup.EachGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
@@ -44,6 +46,10 @@ public final class VerifyCommand implements Callable<Integer> {
   @Mixin
   private GroupOption group;
 
+  @Option(names = "--accept", description = "allows changes of members although replicas differ,"
+      + " which may lose the right state; ends the warnings about replicas that have left")
+  private boolean accept;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
@@ -51,9 +57,10 @@ public final class VerifyCommand implements Callable<Integer> {
   public Integer call() {
     JsonNode result;
     try {
-      result = admin.client().postWhileAlive(group.path("/verify"), TIMEOUT);
+      result = admin.client().postWhileAlive(
+          group.path((accept ? AdminRoute.ACCEPT_DIFFERENCES : AdminRoute.VERIFY).path()), TIMEOUT);
     } catch (CommandFailedException e) {
-      if (RemoteGroups.areNeeded(e)) {
+      if (!accept && RemoteGroups.areNeeded(e)) {
         return verifyAllGroups();
       }
       throw e;
@@ -69,8 +76,15 @@ public final class VerifyCommand implements Callable<Integer> {
           replica.path("version").asText("-"), replica.path("hash").asText("-")));
       table.print(out);
     }
-    if (!result.path("verdict").asText().equals("equal")) {
+    if (accept) {
+      if (!json) {
+        out.println("The differences that the replicas knew are accepted.");
+      }
+    } else if (!result.path("verdict").asText().equals("equal")) {
       throw CommandFailedException.failed(result.path("summary").asText());
+    } else if (!result.path("reorderedParts").isEmpty()) {
+      ConfigurationLoader.warn(
+          List.of(result.path("summary").asText()), spec.commandLine().getErr());
     } else if (!json) {
       out.println("All replicas have the same data at instance " + result.path("instance") + ".");
     }
@@ -95,6 +109,9 @@ public final class VerifyCommand implements Callable<Integer> {
             results.put(name, result);
             if (!result.path("verdict").asText().equals("equal")) {
               throw new IOException(result.path("summary").asText());
+            } else if (!result.path("reorderedParts").isEmpty()) {
+              ConfigurationLoader.warn(List.of(name + ": " + result.path("summary").asText()),
+                  spec.commandLine().getErr());
             }
           });
       if (json) {

@@ -19,8 +19,8 @@ import java.util.OptionalLong;
  * The key-value store as a replicated state machine. {@link KvCodec} encodes commands and queries.
  * Every result is a RESP2 reply, also an error, so that no client can stop a replica; the result of
  * a {@link CommandBatch} contains several replies. The log's {@link Limits} limit the size of
- * replies and of all data. Time is the log's time, also for queries. All methods run on the node's
- * loop, but another thread writes the content of snapshots.
+ * replies and of all data. Time is the log's time, also for queries. All methods run on one
+ * thread, but another thread writes the content of snapshots.
  */
 public sealed class KeyValueMachine implements StateMachine, Partition permits KeyValuesOnDisk {
   private static final int LARGE_PART_OF_HEAP = 8;

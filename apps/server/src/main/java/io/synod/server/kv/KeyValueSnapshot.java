@@ -37,7 +37,7 @@ final class KeyValueSnapshot implements SnapshotContent {
   /** Null if changes are not counted. */
   private final ChangeCounts changes;
 
-  /** Freezes the state. Called on the loop. */
+  /** Freezes the state. Called between two commands. */
   KeyValueSnapshot(KeyValueStore store, IdempotencyTable once) {
     this.inHeap = store.entries().inHeap();
     this.once = once;

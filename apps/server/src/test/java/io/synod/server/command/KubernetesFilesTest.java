@@ -33,7 +33,7 @@ class KubernetesFilesTest {
   private String announcedBy(String pod) throws Exception {
     Path file = Files.writeString(directory.resolve("synod.properties"),
         find(MANIFEST, "(?s)synod.properties: \\|(.*?)---").replace("#synod.", "synod.")
-            .replace("${env:HOSTNAME}", pod));
+            .replace("${HOSTNAME}", pod));
     NodeConfig config = ConfigurationLoader.withoutKeys(file, Map.of("synod.users", ""));
     return PeerAddress.parse(HostLabels.of(config).get(HostLabels.REDIS)).host();
   }

@@ -14,6 +14,7 @@ import io.synod.tools.bench.peers.Load;
 import io.synod.tools.bench.scaling.ScalingCommand;
 import io.synod.tools.bench.typed.TypedBench;
 import io.synod.tools.load.Deployment;
+import io.synod.tools.load.MachineDelays;
 import io.synod.tools.scenario.DirectoryOption;
 import io.synod.tools.scenario.NumberOption;
 import io.synod.tools.scenario.Scenario;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Option;
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
       "         synod bench --peers jgroups-1.1 --threads 200 --rate 1000,10000,100000",
+      "         synod bench --peers jraft --rate 1000 --follower-stalls 200",
       "         synod bench disk",
       "         synod bench groups",
       "         synod bench scaling",
@@ -102,6 +104,16 @@ public final class BenchCommand implements Tool {
           + " it was due; measured as with --peers, after the other loads, from the lowest rate up"
           + " to overload")
   private List<Integer> rates = List.of();
+
+  @Option(names = "--apply-wait", paramLabel = "MS", defaultValue = "0",
+      description = "with --peers, --threads or --rate: each state machine waits so many"
+          + " milliseconds for each command")
+  private int applyWait;
+
+  @Option(names = "--follower-stalls", paramLabel = "MS", defaultValue = "0",
+      description = "with --peers, --threads or --rate: the state machine of each follower stalls"
+          + " for so many milliseconds at random, a third of the time")
+  private int stalls;
 
   @Option(names = "--payload", paramLabel = "B",
       description = "bytes of a command (default: 128)")
@@ -240,8 +252,8 @@ public final class BenchCommand implements Tool {
     } else if (hasPeers() || hasThreadsOrRates()) {
       Collection<String> names = !hasPeers() ? List.of()
           : peers.equals(List.of(ALL_PEERS)) ? Comparison.built().keySet() : peers;
-      return new Comparison(plan, names, loads, warmUp.millis(),
-          new ComparisonReport(durable, plot, curve), runner.err())::measure;
+      return new Comparison(plan, names, loads, new MachineDelays(applyWait, stalls),
+          warmUp.millis(), new ComparisonReport(durable, plot, curve), runner.err())::measure;
     }
     return new ThroughputBench(plan, baseline, recovery, Optional.ofNullable(parts))::measure;
   }
@@ -295,6 +307,12 @@ public final class BenchCommand implements Tool {
     if (delay < 0 || delay > MAX_MILLIS || think < 0 || think > MAX_MILLIS) {
       throw CommandFailedException.usage(
           "--delay and --think: expected a number from 0 to " + MAX_MILLIS);
+    }
+    NumberOption.check("--apply-wait", applyWait, 0, MAX_MILLIS);
+    NumberOption.check("--follower-stalls", stalls, 0, MAX_MILLIS);
+    if (applyWait + stalls > 0 && (move || !hasPeers() && !hasThreadsOrRates())) {
+      throw CommandFailedException.usage(
+          "--apply-wait and --follower-stalls need --peers, --threads or --rate, and no --move");
     }
     checkCombinations();
   }

@@ -18,12 +18,21 @@ public final class ClusterStateMachines implements Supplier<StateMachine> {
   private static final int TICK_MILLIS = 1;
 
   private final List<CountingMachine> machines = new ArrayList<>();
+  private final MachineDelays delays;
   private CountingMachine newest;
+
+  public ClusterStateMachines() {
+    this(new MachineDelays(0, 0));
+  }
+
+  public ClusterStateMachines(MachineDelays delays) {
+    this.delays = delays;
+  }
 
   /** The state machine for the next node. */
   @Override
   public StateMachine get() {
-    newest = new CountingMachine();
+    newest = new CountingMachine(delays.at(machines.size()));
     machines.add(newest);
     return newest;
   }

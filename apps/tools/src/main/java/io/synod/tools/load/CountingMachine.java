@@ -12,10 +12,20 @@ import java.nio.ByteBuffer;
 public final class CountingMachine implements StateMachine {
   private static final byte[] NOTHING = {};
 
+  private final Runnable delay;
   private long count;
   private long sum;
-  // Read by the benchmark's thread; written by the node's loop only.
+  // Read by the benchmark's thread; written by the state machine's only.
   private volatile long commands;
+
+  public CountingMachine() {
+    this(() -> {});
+  }
+
+  /** Runs {@code delay} for each command. */
+  public CountingMachine(Runnable delay) {
+    this.delay = delay;
+  }
 
   /** The number of applied commands. */
   public long commands() {
@@ -24,6 +34,7 @@ public final class CountingMachine implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
+    delay.run();
     sum = sum * 31 + command.remaining() + command.get(command.position());
     count++;
     commands = count;

@@ -34,6 +34,7 @@ final class CampaignTotals {
   private final Causes causes = new Causes();
   private double wallSeconds;
   private final List<Map<String, Object>> failing = new ArrayList<>();
+  private final List<Map<String, Object>> partlyChecked = new ArrayList<>();
   private FinishedRun first;
   private FinishedRun firstFailing;
 
@@ -55,6 +56,13 @@ final class CampaignTotals {
     missed.add(variant, report);
     first = first == null ? run : first;
     variants.computeIfAbsent(variant, v -> new Sum()).add(run);
+    if (!report.fullyChecked()) {
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("variant", report.variant());
+      fields.put("seed", report.seed());
+      fields.put("exemptions", report.exemptions().keySet().stream().sorted().toList());
+      partlyChecked.add(fields);
+    }
     if (report.firstViolation().isPresent()) {
       firstFailing = firstFailing == null ? run : firstFailing;
       noteFailing(report);
@@ -124,6 +132,13 @@ final class CampaignTotals {
     }
     printImpossible(out);
     print(out, "exemption of an oracle", all.exemptions);
+    if (!partlyChecked.isEmpty()) {
+      Table table = new Table("variant", "seed that is not fully checked", "exemptions");
+      partlyChecked.forEach(
+          one -> table.row(one.get("variant"), one.get("seed"), one.get("exemptions")));
+      out.println();
+      table.print(out);
+    }
     meetings.ifPresent(pairs -> pairs.print(out));
   }
 
@@ -174,6 +189,7 @@ final class CampaignTotals {
         .put("violations", all.violations)
         .put("violationsOf", all.aspects())
         .put("notFullyChecked", all.notFullyChecked)
+        .put("notFullyCheckedSeeds", partlyChecked)
         .put("faults", fields(all.faults))
         .put("impossibleFaults", missed.impossible())
         .put("exemptions", fields(all.exemptions))

@@ -15,6 +15,8 @@ import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +72,14 @@ class DemoCommandTest {
   @Tag("slow")
   @Test
   void aNewMemberThatDropsAnIncrementIsFound() throws IOException {
-    assertThat(demo(sabotaged("n4", m -> new Bad(m, Bad.Fault.DROP)))).isEqualTo(1);
+    NodeStarter bad = sabotaged("n4", m -> new Bad(m, Bad.Fault.DROP));
+    NodeStarter unchecked = (keys, machine) -> { // the nodes would give that member no vote
+      Map<String, String> all = new TreeMap<>(keys);
+      all.putAll(Map.of("synod.verify.results", "false", "synod.verify.every", "0s"));
+      return bad.start(all, machine);
+    };
+
+    assertThat(demo(unchecked)).isEqualTo(1);
     assertThat(json().get("lost").asLong()).isPositive();
     assertThat(json().get("replicasAgree").asBoolean()).isFalse();
   }

@@ -11,6 +11,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocal;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
@@ -94,6 +95,8 @@ public final class HttpPort implements AutoCloseable {
       security.close();
       group.shutdownGracefully();
       throw new IOException(e.getMessage(), e);
+    } finally {
+      FastThreadLocal.removeAll(); // else a thread of a web container would keep the class loader
     }
     return ((InetSocketAddress) listening.localAddress()).getPort();
   }

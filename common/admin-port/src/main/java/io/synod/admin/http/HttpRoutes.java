@@ -2,6 +2,7 @@ package io.synod.admin.http;
 
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.api.message.KnownError;
 import java.io.InputStream;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -128,7 +129,8 @@ public final class HttpRoutes {
     Map<HttpMethod, Route> methods = routes.get(path);
     if (methods == null) {
       return AdminResponse.refusal(HttpResponseStatus.NOT_FOUND, absent.getOrDefault(path,
-          "there is no " + path + "; known paths: " + String.join(", ", routes.keySet())));
+          "there is no " + path + KnownError.UNKNOWN_PATH.words()
+              + String.join(", ", routes.keySet())));
     }
     Route route = methods.get(request.method());
     if (route == null) {

@@ -73,7 +73,7 @@ public final class ClientRequests {
           + " synod.client.outstanding and synod.client.outstanding-bytes"));
     } else if (!engine.test(pending)) {
       limit.release(1, bytes);
-      return CompletableFuture.completedStage(pending.unavailable(ClientCore.CLOSED));
+      return CompletableFuture.completedStage(pending.closed());
     }
     return pending.stage();
   }

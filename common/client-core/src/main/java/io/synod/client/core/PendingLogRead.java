@@ -48,8 +48,12 @@ final class PendingLogRead extends Question<LogOutcome> {
 
   @Override
   LogOutcome unavailable(String detail) {
-    return oldest().filter(gone -> !detail.equals(ClientCore.CLOSED))
-        .orElse(new LogOutcome.Unavailable(detail));
+    return oldest().orElse(new LogOutcome.Unavailable(detail));
+  }
+
+  @Override
+  LogOutcome closed() {
+    return new LogOutcome.Unavailable(ClientCore.CLOSED);
   }
 
   @Override

@@ -37,7 +37,12 @@ sealed class PendingRead extends Question<ReadOutcome> permits PendingWatch {
 
   @Override
   ReadOutcome unavailable(String detail) {
-    return new ReadOutcome.Unavailable(detail, detail.equals(ClientCore.CLOSED));
+    return new ReadOutcome.Unavailable(detail, false);
+  }
+
+  @Override
+  ReadOutcome closed() {
+    return new ReadOutcome.Unavailable(ClientCore.CLOSED, true);
   }
 
   @Override

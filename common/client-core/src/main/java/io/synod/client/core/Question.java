@@ -21,6 +21,9 @@ abstract class Question<T> extends Pending<T> {
   /** The outcome if no answer was possible now. */
   abstract T unavailable(String detail);
 
+  /** The outcome if the client is closed. */
+  abstract T closed();
+
   /** The outcome if no node can answer. */
   abstract T failed(String detail);
 
@@ -36,7 +39,7 @@ abstract class Question<T> extends Pending<T> {
 
   @Override
   final void refuseAsClosed(ClientCore core) {
-    core.settle(this, unavailable(ClientCore.CLOSED));
+    core.settle(this, closed());
   }
 
   final boolean onItsWay() {

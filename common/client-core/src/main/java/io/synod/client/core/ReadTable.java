@@ -170,7 +170,7 @@ final class ReadTable {
   }
 
   void close() {
-    reads.values().forEach(read -> giveUp(read, ClientCore.CLOSED));
+    reads.values().forEach(this::endAsClosed);
     reads.clear();
     toSend.clear();
   }
@@ -190,6 +190,10 @@ final class ReadTable {
 
   private <T> void fail(Question<T> read, String reason) {
     end(read, read.failed(reason));
+  }
+
+  private <T> void endAsClosed(Question<T> read) {
+    end(read, read.closed());
   }
 
   private <T> void giveUp(Question<T> read, String reason) {

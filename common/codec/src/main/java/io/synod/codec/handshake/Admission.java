@@ -1,5 +1,6 @@
 package io.synod.codec.handshake;
 
+import io.synod.api.message.KnownError;
 import io.synod.api.model.ClusterId;
 import io.synod.api.plugin.Plugins;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class Admission {
     if (cluster.get().contradicts(hello.clusterId()) && (!listensToAll || displaces)) {
       return Handshake.otherCluster(endpoint.self(), cluster.get(), hello.id(), hello.clusterId());
     }
-    return admits(hello.id()) ? "" : hello.id() + Handshake.NO_MEMBER + ", as far as "
+    return admits(hello.id()) ? "" : hello.id() + KnownError.NOT_A_MEMBER.words() + ", as far as "
         + endpoint.self() + " knows: add it with 'synod members add', or switch it off";
   }
 

@@ -1,6 +1,7 @@
 package io.synod.codec.handshake;
 
 import io.synod.api.format.Feature;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -25,12 +26,6 @@ public final class Handshake {
   public static final int MAX_VERSION = 1;
   /** The largest frame before the handshake is complete. */
   public static final int MAX_FRAME = 4096;
-
-  /**
-   * Part of the refusal of a node that is not a member, or not yet. That node reports this in its
-   * own log, so its connections log no warning at first.
-   */
-  public static final String NO_MEMBER = " is no member of the cluster";
 
   private static final byte SIDE = 'S';
   private static final int MAX_TEXT_LENGTH = 1024;
@@ -67,12 +62,6 @@ public final class Handshake {
       put(frame, release);
       frame.putLong(clusterId.number());
       return end(side || run != 0 ? frame.put(side ? SIDE : 0).putLong(run) : frame);
-    }
-
-    /** The same for a side connection. */
-    public Hello aside() {
-      return new Hello(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id, release,
-          clusterId, true, run);
     }
 
     /** The first frame of a node of this release. */
@@ -134,7 +123,8 @@ public final class Handshake {
     /** Decodes the refusal, which is a text in the frames of all releases. */
     public Optional<NameClash> nameClash(NodeId listener) {
       return Optional.of(NameClash.OWN_NAME)
-          .filter(clash -> id.equals(listener.name()) && clash.isIn(refusal));
+          .filter(clash -> id.equals(listener.name())
+              && KnownError.of(refusal) == KnownError.NAME_IN_USE);
     }
 
     /** With its length in front. */

@@ -8,12 +8,12 @@ import io.synod.api.node.Traffic;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.transport.ClientReceiver;
-import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.serving.LoopQueue;
 import io.synod.serving.LoopTask;
 import io.synod.serving.MessageSizes;
 import io.synod.serving.space.Capacity;
+import io.synod.serving.space.CommandCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +40,10 @@ public final class ClientGateway implements ClientReceiver {
    * @param bytes limit of waiting requests, and the same limit again for waiting answers
    * @param requestBytes the largest command or query
    * @param waiting most reads and new sessions that wait for an answer
-   * @param forMembers the commands that clients may not submit
-   * @param freesSpace the commands that a full disk takes
    * @param isMember whether a node is a member, on any thread
    */
   public record Limits(long bytes, long requestBytes, int waiting, Capacity capacity,
-      Predicate<byte[]> forMembers, Predicate<byte[]> freesSpace, Predicate<String> isMember) {
+      CommandCheck check, Predicate<String> isMember) {
     long requestsOfOne() {
       return bytes / 2;
     }
@@ -102,12 +100,9 @@ public final class ClientGateway implements ClientReceiver {
   @Override
   public void onClientMessage(ClientLink client, ClientMessage message) {
     ConnectedClient from = clients.computeIfAbsent(client, ConnectedClient::new);
-    if (message instanceof ClientMessage.Ping ping) {
-      Optional<ClientMessage> busy = from.pings().arrived(ping, nanos.getAsLong());
-      if (busy.isPresent()) {
-        client.send(busy.get());
-        return;
-      }
+    if (message instanceof ClientMessage.Ping ping
+        && ping.session() == ClientMessage.Ping.GREETING) {
+      from.greeted();
     } else if (message instanceof ClientMessage.Submit submit && !submit.commands().isEmpty()) {
       sampler.submitted(message);
     }
@@ -115,7 +110,7 @@ public final class ClientGateway implements ClientReceiver {
     long before = from.addRequested(weight);
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
     if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
-      taken(from, message, weight);
+      from.addRequested(-weight);
       sampler.dropped(message);
       count(message, Traffic.Answer.OVERLOADED);
       client.send(refusal(message, Kind.OVERLOADED, fits ? "too many bytes of requests wait at "
@@ -134,14 +129,6 @@ public final class ClientGateway implements ClientReceiver {
   /** The number of connected clients. May be called on any thread. */
   public int connections() {
     return clients.size();
-  }
-
-  /** The message no longer waits for the loop. */
-  private static void taken(ConnectedClient from, ClientMessage message, int weight) {
-    from.addRequested(-weight);
-    if (message instanceof ClientMessage.Ping) {
-      from.pings().taken();
-    }
   }
 
   @Override
@@ -202,7 +189,7 @@ public final class ClientGateway implements ClientReceiver {
       implements LoopTask {
     @Override
     public void run() {
-      taken(client, message, weight);
+      client.addRequested(-weight);
       if (client.isOpen()) {
         gateway.handle(client, message);
       } else {
@@ -236,7 +223,8 @@ public final class ClientGateway implements ClientReceiver {
       openSession(client, open);
     } else if (message instanceof ClientMessage.Ping ping) {
       keepOnly(client, ping.session());
-      reply(client, client.pings().hasGreeted() ? guide.state() : new ClientMessage.Pong());
+      reply(client, !client.hasGreeted() ? new ClientMessage.Pong()
+          : client.isInQuery() ? new ClientMessage.Working(true) : guide.state());
     } else {
       log.warn("a client sent a " + message.getClass().getSimpleName() + ", which only nodes send;"
           + " the node closes its connection");
@@ -281,34 +269,57 @@ public final class ClientGateway implements ClientReceiver {
       reply(client, refusal(submit, Kind.INVALID, "sessions and commands are numbered from 1"));
       return;
     }
+    Optional<String> memory = limits.capacity.refusalByMemory(submit.size());
+    if (memory.isPresent()) {
+      reply(client, refusal(submit, Kind.OVERLOADED, memory.get()));
+      return;
+    }
+    Optional<String> full = limits.capacity.fullSpace(submit.size());
+    List<byte[]> fitting = fitting(submit.commands());
+    if (!limits.check.isNeeded(true, full.isPresent())) {
+      take(client, submit, full, new CommandCheck.Verdict(fitting.size(), Optional.empty(), false));
+      return;
+    }
+    client.addRequested(submit.size());
+    limits.check.ask(fitting, true, full.isPresent(), verdict -> {
+      client.addRequested(-submit.size());
+      if (client.isOpen()) {
+        take(client, submit, full, verdict);
+      }
+    }, late -> {
+      client.addRequested(-submit.size());
+      reply(client, refusal(submit, Kind.OVERLOADED, late));
+    });
+  }
+
+  /** Those before the first one that is too large. */
+  private List<byte[]> fitting(List<byte[]> commands) {
+    int fit = 0;
+    while (fit < commands.size() && commands.get(fit).length <= limits.requestBytes) {
+      fit++;
+    }
+    return fit == commands.size() ? commands : commands.subList(0, fit);
+  }
+
+  private void take(ConnectedClient client, ClientMessage.Submit submit, Optional<String> full,
+      CommandCheck.Verdict verdict) {
     List<byte[]> commands = submit.commands();
-    Optional<ClientMessage.Refusal> full = limits.capacity.refusalByMemory(submit.size())
-        .map(reason -> refusal(submit, Kind.OVERLOADED, reason))
-        .or(() -> limits.capacity
-            .refusalByDisk(submit.size(), () -> commands.stream().allMatch(limits.freesSpace))
-            .map(reason -> ClientMessage.Refusal.forFullDisk(submit, reason)));
-    if (full.isPresent()) {
-      reply(client, full.get());
+    int fit = verdict.allowed();
+    if (limits.capacity.refusalBySpace(submit.size(), full, verdict.freeSpace()).isPresent()) {
+      reply(client, ClientMessage.Refusal.forFullDisk(submit, full.orElseThrow()));
       return;
     } else if (commands.isEmpty()) {
       machine.withdraw(
           submit.session(), submit.sequence(), submit.answered(), replies(client, submit, 1));
-      return;
-    }
-    int fit = 0;
-    Optional<String> error = Optional.empty();
-    while (fit < commands.size() && (error = validationError(commands.get(fit))).isEmpty()) {
-      fit++;
-    }
-    if (fit > 0) {
+    } else if (fit > 0) {
       machine.submit(submit.session(), submit.sequence(), submit.answered(),
           fit == commands.size() ? commands : commands.subList(0, fit),
           replies(client, submit, fit));
     }
     if (fit < commands.size()) {
-      reply(client, new ClientMessage.Refusal(
-          Kind.INVALID, submit.session(), submit.sequence() + fit,
-          error.orElseThrow()));
+      reply(client, new ClientMessage.Refusal(Kind.INVALID, submit.session(),
+          submit.sequence() + fit,
+          verdict.refusal().orElseGet(() -> tooLarge(commands.get(fit).length))));
     }
   }
 
@@ -317,18 +328,6 @@ public final class ClientGateway implements ClientReceiver {
         self, submit.session(), submit.sequence(), count, message -> reply(client, message));
     client.sessions().put(submit.session(), replies);
     return replies;
-  }
-
-  private Optional<String> validationError(byte[] command) {
-    if (command.length > limits.requestBytes) {
-      return Optional.of(tooLarge(command.length));
-    }
-    try {
-      return limits.forMembers.test(command)
-          ? Optional.of("only members may submit this command") : Optional.empty();
-    } catch (Throwable e) { // from user code, which must not stop the node
-      return Optional.of(UserCode.threw("isForMembers()", e));
-    }
   }
 
   private void read(ConnectedClient client, ClientMessage.Query query) {
@@ -363,12 +362,13 @@ public final class ClientGateway implements ClientReceiver {
 
     @Override
     public void starts() {
-      client.pings().inQuery(true);
+      client.queries().add(this);
     }
 
     @Override
     public void accept(ReadOutcome outcome) {
       waiting--;
+      client.queries().remove(this);
       client.addRequested(-query.size());
       if (!Traffic.isEndOfWait(query.mode(), query.minIndex(), outcome)) {
         traffic.count(Traffic.Answer.of(outcome));

@@ -3,9 +3,11 @@ package io.synod.serving.gateway;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One connection of a client. Loop thread only, unless a method says otherwise. */
@@ -14,9 +16,11 @@ final class ConnectedClient {
   private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
   private final AtomicLong requested = new AtomicLong();
   private final List<ClientMessage> replies = new ArrayList<>();
-  private final ClientPings pings = new ClientPings();
+  /** The reads that the state machine has begun. */
+  private final Set<Object> queries = new HashSet<>();
   private final ReaderWatch reader = new ReaderWatch();
   private volatile boolean gone;
+  private volatile boolean greeted;
   private ClientMessage.Members told;
   private long replyBytes;
   private boolean open = true;
@@ -49,14 +53,27 @@ final class ConnectedClient {
     return !(link instanceof SharedLink shared) || shared.hasRoomForAnswers();
   }
 
-  /** May be used on any thread. */
-  ClientPings pings() {
-    return pings;
+  /** The client reads more messages than one of a8a64b76. May be called on any thread. */
+  void greeted() {
+    greeted = true;
+  }
+
+  boolean hasGreeted() {
+    return greeted;
+  }
+
+  Set<Object> queries() {
+    return queries;
+  }
+
+  /** Only so can a client tell its own slow query from a node that hangs. */
+  boolean isInQuery() {
+    return !queries.isEmpty();
   }
 
   /** Whether the client reads these members and lacks them; from now on they count as told. */
   boolean learns(ClientMessage.Members members) {
-    if (!pings.hasGreeted() || members.equals(told)) {
+    if (!greeted || members.equals(told)) {
       return false;
     }
     told = members;
@@ -94,9 +111,8 @@ final class ConnectedClient {
   }
 
   void sendReplies() {
-    link.sendAll(pings.hasGreeted() ? ResultRuns.join(replies) : replies);
+    link.sendAll(greeted ? ResultRuns.join(replies) : replies);
     replies.clear();
-    pings.inQuery(false);
     sentBytes += replyBytes;
     replyBytes = 0;
   }

@@ -12,6 +12,7 @@ import io.synod.files.Manifest;
 import io.synod.files.SnapshotCopy;
 import io.synod.files.StoreWithFiles;
 import io.synod.files.WorkingDirectory;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -85,8 +86,15 @@ public final class StateOnDisk implements StatePlace {
   }
 
   @Override
-  public Begun begin() throws IOException {
-    WorkingDirectory.Staging staging = work.stage();
+  public InputStream withoutFiles(InputStream stored) throws IOException {
+    BufferedInputStream rest = new BufferedInputStream(stored);
+    Manifest.take(rest);
+    return rest;
+  }
+
+  @Override
+  public Begun begin(int level) throws IOException {
+    WorkingDirectory.Staging staging = work.stage(level);
     return () -> {
       WorkingDirectory.Staged staged = staging.finish();
       return (target, last) -> ((StateOnDisk) target).store.create(last, staged);
@@ -134,8 +142,13 @@ public final class StateOnDisk implements StatePlace {
   }
 
   @Override
-  public boolean close(Duration patience) throws IOException, InterruptedException {
+  public void endChecks() {
     check.close();
+  }
+
+  @Override
+  public boolean close(Duration patience) throws IOException, InterruptedException {
+    endChecks();
     return work.close(patience);
   }
 }

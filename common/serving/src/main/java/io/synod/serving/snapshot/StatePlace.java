@@ -46,8 +46,13 @@ public interface StatePlace {
     return stored;
   }
 
-  /** On the loop, in the same step as {@code StateMachine.snapshot()}. Runs code of the user. */
-  default Begun begin() throws IOException {
+  /** The same without the machine. */
+  default InputStream withoutFiles(InputStream stored) throws IOException {
+    return stored;
+  }
+
+  /** In the same step as {@code StateMachine.snapshot()}, on its thread. Runs code of the user. */
+  default Begun begin(int level) throws IOException {
     return () -> (target, last) -> target.store().create(last);
   }
 
@@ -87,6 +92,9 @@ public interface StatePlace {
   default long readAheadBytes(long logMemory) {
     return 0;
   }
+
+  /** Ends the work in the background, also if the machine cannot be closed. */
+  default void endChecks() {}
 
   /** Returns false if code of the user still writes files after that time. */
   default boolean close(Duration patience) throws IOException, InterruptedException {

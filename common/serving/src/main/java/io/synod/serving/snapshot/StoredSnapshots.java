@@ -3,6 +3,7 @@ package io.synod.serving.snapshot;
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.ReplicatedStateMachine.Reader;
@@ -62,6 +63,8 @@ public final class StoredSnapshots implements Snapshots {
   private InstanceId lastSent = InstanceId.NONE;
   /** Loop thread only; null if none was written yet. */
   private NewSnapshot writing;
+  /** From the machine's thread to the next write; null if there is none. */
+  private StatePlace.Begun captured;
   /** Background thread only: the snapshot that is being received. */
   private IncomingSnapshot receiving;
 
@@ -84,7 +87,7 @@ public final class StoredSnapshots implements Snapshots {
     return newest;
   }
 
-  /** On the loop, before the journal is replayed. */
+  /** On the machine's thread, before its first other call. */
   public void start() throws StorageException {
     try {
       place.start(this::stopNode);
@@ -176,8 +179,14 @@ public final class StoredSnapshots implements Snapshots {
   }
 
   @Override
+  public void captureFiles(int level) {
+    captured = beginFiles(level);
+  }
+
+  @Override
   public void write(InstanceId last, SnapshotContent content, Writing then) {
-    StatePlace.Begun files = beginFiles();
+    StatePlace.Begun files = captured != null ? captured : beginFiles(Feature.HIGHEST_LEVEL);
+    captured = null;
     CountDownLatch forced = new CountDownLatch(logFiles.isPresent() ? 1 : 0);
     logFiles.ifPresent(archive -> archive.force(forced::countDown));
     workers.atStore(() -> {
@@ -191,9 +200,9 @@ public final class StoredSnapshots implements Snapshots {
   }
 
   /** Leaves a failure to the writer, which names its cause and deletes the files. */
-  private StatePlace.Begun beginFiles() {
+  private StatePlace.Begun beginFiles(int level) {
     try {
-      return place.begin();
+      return place.begin(level);
     } catch (Throwable e) { // user code may throw anything
       return () -> {
         throw e;
@@ -308,8 +317,17 @@ public final class StoredSnapshots implements Snapshots {
 
   @Override
   public void restoreLatest(Reader reader) {
-    try (InputStream content = workers.awaitStore(store::openNewest)) {
-      reader.read(place.restore(content));
+    readStored(stored -> reader.read(place.restore(stored)));
+  }
+
+  @Override
+  public void readLatest(Reader reader) {
+    readStored(stored -> reader.read(place.withoutFiles(stored)));
+  }
+
+  private void readStored(Reader reader) {
+    try (InputStream stored = workers.awaitStore(store::openNewest)) {
+      reader.read(stored);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ExecutionException e) {

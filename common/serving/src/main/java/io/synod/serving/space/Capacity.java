@@ -2,7 +2,6 @@ package io.synod.serving.space;
 
 import io.synod.api.model.NodeId;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -13,20 +12,27 @@ import java.util.function.LongSupplier;
  */
 public record Capacity(NodeId self, DiskSpace disk, LongPredicate heapIsFull, QueueSpace queues,
     LongSupplier nanos) {
+  /** A larger command may not even wait in a full heap to be asked whether it frees space. */
+  private static final int MAX_DELETION_BYTES = 64 << 10;
+
   /** The reason why a command of that size is not accepted now. May be called on any thread. */
   public Optional<String> refusal(long bytes) {
-    return refusalByMemory(bytes).or(() -> refusalByDisk(bytes, () -> false));
+    return refusalByMemory(bytes).or(() -> refusalBySpace(bytes, fullSpace(bytes), false));
   }
 
   /** The first half of that, for a thread that cannot ask the state machine. */
   public Optional<String> refusalByMemory(long bytes) {
-    return fullHeap().or(() -> refusalOfQuery(bytes));
+    return fullHeap().filter(full -> bytes > MAX_DELETION_BYTES).or(() -> refusalOfQuery(bytes));
   }
 
-  /** The second half. It asks {@code freesSpace} only if the disk is short of space. */
-  public Optional<String> refusalByDisk(long bytes, BooleanSupplier freesSpace) {
-    Optional<String> full = disk.refusal(bytes, nanos.getAsLong());
-    if (full.isEmpty() || freesSpace.getAsBoolean() && disk.takeFromReserve(bytes)) {
+  /** Why the node takes only commands that free space, if it has no room for so many bytes. */
+  public Optional<String> fullSpace(long bytes) {
+    return fullHeap().or(() -> disk.refusal(bytes, nanos.getAsLong()));
+  }
+
+  /** The second half, with the result of {@link #fullSpace}. */
+  public Optional<String> refusalBySpace(long bytes, Optional<String> full, boolean freesSpace) {
+    if (full.isEmpty() || freesSpace && disk.takeFromReserve(bytes)) {
       return Optional.empty();
     }
     queues.release(bytes);

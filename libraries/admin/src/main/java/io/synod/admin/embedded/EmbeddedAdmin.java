@@ -38,7 +38,8 @@ public final class EmbeddedAdmin implements AdminLibrary {
 
   /** A program that declares the key itself, as the key-value server does, has its own port. */
   @Override
-  public Optional<Port> portOf(NodeConfig config) throws InvalidConfigurationException {
+  public Optional<Port> portOf(NodeConfig config, Supplier<Health> application)
+      throws InvalidConfigurationException {
     if (config.values().stream().noneMatch(value -> value.setting().equals(AdminSettings.LISTEN))
         || config.get(AdminSettings.LISTEN).isEmpty()) {
       return Optional.empty();
@@ -55,11 +56,11 @@ public final class EmbeddedAdmin implements AdminLibrary {
     if (exposed.isPresent()) {
       throw new InvalidConfigurationException(List.of(exposed.get()));
     }
-    return Optional.of(new WantedPort(config, address, new ServerMetrics()));
+    return Optional.of(new WantedPort(config, address, new ServerMetrics(), application));
   }
 
-  private record WantedPort(NodeConfig config, PeerAddress address, ServerMetrics metrics)
-      implements Port {
+  private record WantedPort(NodeConfig config, PeerAddress address, ServerMetrics metrics,
+      Supplier<Health> application) implements Port {
     @Override
     public List<NodeObserver> observersOfNode() {
       return List.of(metrics.observer(), metrics.dashboard());
@@ -78,13 +79,13 @@ public final class EmbeddedAdmin implements AdminLibrary {
 
     @Override
     public void serve(Node node) throws TransportException {
-      listen(
-          () -> new AdminServer(node, metrics, config.settings()), (PortOwner) node, node::close);
+      listen(() -> new AdminServer(node, metrics, config.settings(), application),
+          (PortOwner) node, node::close);
     }
 
     @Override
     public void serve(Host host) throws TransportException {
-      listen(() -> new AdminServer((ServerHost) host, metrics, config, () -> Health.GOOD),
+      listen(() -> new AdminServer((ServerHost) host, metrics, config, application),
           (PortOwner) host, host::close);
     }
 

@@ -17,6 +17,7 @@ import io.synod.runtime.config.check.CommandLimit;
 import io.synod.runtime.config.check.ConfigurationChecks;
 import io.synod.runtime.config.check.Doubts;
 import io.synod.runtime.config.check.FrameLimit;
+import io.synod.runtime.config.check.RoomForCommands;
 import io.synod.runtime.config.check.SwapWarnings;
 import io.synod.runtime.config.file.EarlierReading;
 import io.synod.runtime.config.file.FileEntries;
@@ -76,10 +77,12 @@ final class ConfigurationResolver {
     TwoTransportsPlugin.choose(
         catalog, settings, modules, error -> wrong(RuntimeSettings.SECOND_TRANSPORT, error));
     warnings.addAll(SwapWarnings.of(settings));
-    settings = FrameLimit.fitting(modules, settings);
+    settings = FrameLimit.fitting(modules, RoomForCommands.fitting(modules, settings));
     NodeIdentity identity = new NodeIdentity(settings, this::where, errors);
+    String quorums =
+        modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum ? spec(quorum, settings) : "";
     Optional<Configuration> initial = identity.initialConfiguration(
-        modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum ? spec(quorum, settings) : "",
+        identity.awaitsInvitation() ? MajorityPlugin.NAME : quorums,
         modules.get(Slot.CONSENSUS) instanceof Plugins.Consensus consensus
             ? consensus.mode() : Optional.empty())
         .map(given -> withQuorumsThatFit(given, modules));
@@ -88,8 +91,12 @@ final class ConfigurationResolver {
       settings = limit.fitting(settings, initial.get());
       checkPassive(initial.get(), limit, settings);
     }
-    new ConfigurationChecks(settings, modules, errors, warnings).check(variant, initial);
-    if (initial.isPresent() && errors.isEmpty()) {
+    new ConfigurationChecks(settings, modules, errors, warnings)
+        .check(variant, initial.filter(given -> !identity.awaitsInvitation()));
+    if (identity.awaitsInvitation() && variant.keepsRegisters()) {
+      wrong(RuntimeSettings.MEMBERS, "missing: atomic registers need the list of all members");
+    }
+    if (initial.isPresent() && errors.isEmpty() && !identity.awaitsInvitation()) {
       warnOfUnusedKeys(new UnusedKeys(catalog, variant, modules, settings, initial.get()));
     }
     checkKeys(settings, identity);

@@ -28,7 +28,7 @@ public final class DiskDefaults {
     settings = unlessGiven(settings, ChangeSettings.MEMBERSHIP_TIMEOUT, Duration.ofHours(1));
     // A snapshot keeps the files that the state machine has deleted since.
     settings = unlessGiven(settings, ReplicationSettings.SNAPSHOT_EVERY, SNAPSHOT_AGE);
-    // The loop also sends the heartbeats, and may wait for a disk.
+    // A database's background work can hold up the whole process.
     Duration longest = given.get(OmegaPlugin.TIMEOUT_MAX);
     return unlessGiven(
         settings, OmegaPlugin.TIMEOUT, longest.compareTo(TIMEOUT) < 0 ? longest : TIMEOUT);

@@ -5,6 +5,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.broadcast.BroadcastSettings;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.runtime.config.check.RoomForCommands;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -61,7 +62,8 @@ public final class HeapShare {
     Settings settings = config.settings();
     for (Setting<?> setting : Stream.concat(ofNode, ofPlugins).toList()) {
       if (PARTS.containsKey(setting.key())) {
-        settings = atMost(settings, setting, heap / PARTS.get(setting.key()));
+        settings = atMost(settings, setting, Math.max(
+            heap / PARTS.get(setting.key()), RoomForCommands.needed(setting.key(), settings)));
       }
     }
     return settings;

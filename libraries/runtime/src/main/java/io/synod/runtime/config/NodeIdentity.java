@@ -9,6 +9,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.runtime.config.text.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 
 /** Reads the id of the node, the first members and the address to listen on; reports errors. */
 final class NodeIdentity {
-  private static final Pattern ANOTHER_MEMBER = Pattern.compile("[\\s;|][\\w-]+@[^\\s;@]*:");
+  private static final Pattern ANOTHER_MEMBER = Pattern.compile("[\\s;|][\\w.-]+@[^\\s;@]*:");
 
   private final Settings settings;
   private final Function<Setting<?>, String> where;
@@ -38,8 +39,11 @@ final class NodeIdentity {
     this.where = where;
     this.errors = errors;
     this.node = readNode();
-    this.members = readMembers();
     this.listen = readListen();
+    this.members = readMembers();
+    if (settings.get(RuntimeSettings.LISTEN).isEmpty()) {
+      requireMember();
+    }
   }
 
   Optional<NodeId> node() {
@@ -66,7 +70,7 @@ final class NodeIdentity {
   }
 
   Optional<PeerAddress> listen() {
-    return listen;
+    return settings.get(RuntimeSettings.LISTEN).isEmpty() ? node.map(members::get) : listen;
   }
 
   Path data() {
@@ -87,7 +91,12 @@ final class NodeIdentity {
 
   private SortedMap<NodeId, PeerAddress> readMembers() {
     SortedMap<NodeId, PeerAddress> read = new TreeMap<>();
-    if (missing(RuntimeSettings.MEMBERS, "list the first members as id@host:port,…")) {
+    if (awaitsInvitation()) {
+      standAlone(read);
+      return read;
+    } else if (missing(RuntimeSettings.MEMBERS, "list the first members as id@host:port,…. For a"
+        + " node that a running cluster will add, set " + RuntimeSettings.LISTEN.key() + " and "
+        + ChangeSettings.BOOTSTRAP.key() + " = false instead")) {
       return read;
     }
     Map<PeerAddress, NodeId> owners = new LinkedHashMap<>();
@@ -103,6 +112,21 @@ final class NodeIdentity {
       afterSecret |= SafeText.hasSecret(text);
     }
     return read;
+  }
+
+  /** Whether the node has no list of members, and takes them from the cluster that adds it. */
+  boolean awaitsInvitation() {
+    return settings.get(RuntimeSettings.MEMBERS).isEmpty()
+        && !settings.get(ChangeSettings.BOOTSTRAP)
+        && !settings.get(RuntimeSettings.LISTEN).isEmpty();
+  }
+
+  /** Until then it is the only member of a cluster that it may not bootstrap. */
+  private void standAlone(SortedMap<NodeId, PeerAddress> read) {
+    node.ifPresent(self -> listen.ifPresent(address -> {
+      seats.add(Seat.of(self, address));
+      read.put(self, address);
+    }));
   }
 
   private void addMember(
@@ -131,21 +155,20 @@ final class NodeIdentity {
 
   private Optional<PeerAddress> readListen() {
     String text = settings.get(RuntimeSettings.LISTEN);
-    if (!text.isEmpty()) {
-      try {
-        return Optional.of(PeerAddress.parse(text));
-      } catch (IllegalArgumentException e) {
-        wrong(RuntimeSettings.LISTEN, e.getMessage());
-        return Optional.empty();
-      }
+    try {
+      return Optional.of(text).filter(given -> !given.isEmpty()).map(PeerAddress::parse);
+    } catch (IllegalArgumentException e) {
+      wrong(RuntimeSettings.LISTEN, e.getMessage());
+      return Optional.empty();
     }
-    Optional<PeerAddress> own = node.map(members::get);
-    if (own.isEmpty() && node.isPresent() && !members.isEmpty()) {
+  }
+
+  private void requireMember() {
+    if (node.isPresent() && !members.isEmpty() && !members.containsKey(node.get())) {
       wrong(RuntimeSettings.NODE, node.get() + " is not in " + RuntimeSettings.MEMBERS.key() + " "
           + members.keySet() + "; add it there, or set " + RuntimeSettings.LISTEN.key()
           + " if a change of members will add this node");
     }
-    return own;
   }
 
   private boolean missing(Setting<String> setting, String advice) {

@@ -22,7 +22,8 @@ public final class RuntimeSettings {
   /** The members of era 0. */
   public static final Setting<String> MEMBERS = Setting.text(
       "synod.members", "",
-      "members of the first configuration as id@host:port,…; the same on all nodes; required;"
+      "members of the first configuration as id@host:port,…; the same on all of them. A"
+          + " later node with synod.bootstrap = false needs none, or any one member;"
           + " =learner, =auxiliary or =proposer after a member gives it this role instead of"
           + " acceptor; id@disk://…, id@jdbc:… and id@s3://… are acceptors that are not"
           + " processes");

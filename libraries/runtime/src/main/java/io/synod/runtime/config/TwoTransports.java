@@ -61,12 +61,6 @@ record TwoTransports(Transport first, Transport second) implements Transport {
   }
 
   @Override
-  public boolean sendAside(NodeId to, Message message) {
-    boolean byFirst = first.sendAside(to, message);
-    return second.sendAside(to, message) && byFirst;
-  }
-
-  @Override
   public void flush() {
     first.flush();
     second.flush();

@@ -31,7 +31,9 @@ public final class HostChecks {
       errors.add(RuntimeSettings.VARIANT.key() + ": each group of a host has its own variant;"
           + " remove this key, and name the variant when you create a group");
     }
-    if (config.initialConfiguration().members().stream().anyMatch(m -> m.role() != Role.ACCEPTOR)) {
+    if (config.get(RuntimeSettings.MEMBERS).isEmpty()
+        || config.initialConfiguration().members().stream().anyMatch(
+            member -> member.role() != Role.ACCEPTOR)) {
       errors.add(RuntimeSettings.MEMBERS.key() + ": list the first hosts as name@host:port, without"
           + " roles or passive acceptors; those belong to a group");
     }

@@ -83,11 +83,16 @@ final class HostClient implements AutoCloseable {
 
   @Override
   public void close() {
+    close(0);
+  }
+
+  /** Refuses new requests, and blocks for up to that time while earlier ones end. */
+  void close(long graceNanos) {
     synchronized (this) {
       closed = true;
     }
     if (running != null) {
-      running.close(0);
+      running.close(graceNanos);
     }
   }
 

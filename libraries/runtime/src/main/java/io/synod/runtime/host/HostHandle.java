@@ -274,6 +274,7 @@ final class HostHandle implements ServerHost, PortOwner {
   @Override
   public void close() {
     closePort.run();
+    host.drain();
     host.loop().stop();
     host.done().join();
   }

@@ -40,6 +40,7 @@ import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.io.ListenAddress;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
@@ -72,6 +73,7 @@ import java.util.stream.Stream;
 public final class HostProcess implements HostContext.Environment, EventLoop.Turn, MessageHandler {
   private static final SafeLog LOG = SafeLog.of("io.synod.host");
   private static final long HEAP_PER_COPY = 128 << 10;
+  private static final long DRAIN_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long CLOSE_SECONDS = 20;
 
   private final NodeConfig config;
@@ -96,7 +98,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private volatile Liveness liveness = Liveness.UNKNOWN;
   private volatile Supplier<Optional<String>> port = Optional::empty;
 
-  private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
+  private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address, PeerAddress listen)
       throws StorageException {
     this.config = config;
     this.inputs = inputs;
@@ -109,7 +111,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       Incarnation incarnation = store.identity().incarnation();
       this.transport = SecuredTransports.node(
           config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class),
-          new Plugins.LocalEndpoint(config.cluster(), config.node(), incarnation, config.listen()),
+          new Plugins.LocalEndpoint(config.cluster(), config.node(), incarnation, listen),
           label::codec, HeapShare.limited(config), log);
       int capacity = (int) Math.min(
           config.get(HostSettings.MAX_COPIES), Runtime.getRuntime().maxMemory() / HEAP_PER_COPY);
@@ -140,7 +142,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     config.warnings().forEach(LOG::warn);
     new InheritedKeys(config).warnings().forEach(LOG::warn);
     NodeStarter.warmUp();
-    HostProcess host = new HostProcess(config, inputs, address);
+    HostProcess host = new HostProcess(config, inputs, address, ListenAddress.free(config));
     host.run();
     return new HostHandle(host);
   }
@@ -179,6 +181,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     loop.post(() -> {
       throw cause;
     });
+  }
+
+  /** Refuses new requests of the application, and blocks while its open ones end. */
+  void drain() {
+    client.close(DRAIN_NANOS);
+    HostedNode.drain(replicas.keySet());
   }
 
   /** On the loop, after its last turn. */

@@ -41,6 +41,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /** What the replicas of a host share, and where each gets what is its own. Thread-safe. */
@@ -65,6 +66,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final ThreadLocal<KryoCodec> codecs;
   private final SecureRandom random = new SecureRandom();
   private final HeapWatch heap = MachineSpace.heapWatch();
+  private final AtomicLong stateBytes = new AtomicLong();
   private final ProcessCounts counts = new ProcessCounts();
   private final HostBudget budget;
   /** When the last review of the budget has ended; empty while one runs. */
@@ -184,7 +186,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   @Override
   public Commons commons(ReplicaPlan plan, NodeBudget own) {
     return new Commons(codecs::get, random, unused -> new Lane(background), own, heap,
-        plan.group().isMaster() ? new ProcessCounts() : counts);
+        plan.group().isMaster() ? new ProcessCounts() : counts, stateBytes);
   }
 
   @Override

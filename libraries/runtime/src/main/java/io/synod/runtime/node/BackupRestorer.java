@@ -16,6 +16,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.files.DamagedCopyException;
 import io.synod.files.OsDisk;
 import io.synod.files.SnapshotCopy;
+import io.synod.node.InHost;
 import io.synod.node.SurvivorState;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
@@ -90,13 +91,6 @@ public final class BackupRestorer {
   private static void refuse(NodeConfig config, BackupHeader header)
       throws InvalidConfigurationException {
     List<String> errors = new ArrayList<>();
-    Plugins.StoragePlugin storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
-    if (!keepsLog(config)) {
-      errors.add("this node would not start from a restored log, because it keeps none on disk"
-          + " (variant " + config.variant().name() + ", storage " + storage.name() + "): restore"
-          + " into a cluster that does, such as with synod.variant = " + Variant.DEFAULT
-          + " and a directory in synod.data");
-    }
     if (config.cluster().equals(header.cluster())) {
       errors.add("the backup is of cluster '" + header.cluster() + "': give the new"
           + " cluster another name (synod.cluster), otherwise old members could join it");
@@ -105,6 +99,20 @@ public final class BackupRestorer {
         .filter(skip -> header.last().before(skip.instance())).forEach(skip -> errors.add(
             ReplicationSettings.SKIP.key() + ": the backup ends before " + skip + ", so the new"
                 + " cluster will have another command there. Remove the key from all files"));
+    requireFounder(config, errors);
+  }
+
+  /** Refuses a node that cannot begin a cluster with data; lists those other errors, too. */
+  static void requireFounder(NodeConfig config, List<String> others)
+      throws InvalidConfigurationException {
+    List<String> errors = new ArrayList<>(others);
+    Plugins.StoragePlugin storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
+    if (!keepsLog(config)) {
+      errors.add("this node would not start from a restored log, because it keeps none on disk"
+          + " (variant " + config.variant().name() + ", storage " + storage.name() + "): restore"
+          + " into a cluster that does, such as with synod.variant = " + Variant.DEFAULT
+          + " and a directory in synod.data");
+    }
     List<NodeId> members = config.initialConfiguration().ids();
     if (!members.equals(List.of(config.node()))) {
       errors.add("synod.members names " + members + ", but must name only "
@@ -123,21 +131,34 @@ public final class BackupRestorer {
   static void write(
       NodeConfig config, LogNode.Composer assembly, StateMachine machine, BackupReader backup)
       throws StorageException {
-    ReadOnlyEnvironment environment =
-        new ReadOnlyEnvironment(machine, (same, storage) -> unpack(same, storage, backup));
+    write(config, assembly, machine, (same, storage) -> unpack(same, storage, backup), state -> {
+      InstanceId last = replay(state, backup);
+      if (state.level() > assembly.inHost().map(InHost::level).orElse(Feature.HIGHEST_LEVEL)) {
+        throw new StorageException(Feature.refusal("this backup", state.level()));
+      }
+      if (machine instanceof Partition partition) {
+        partition.requireOwn(BackupHeader.of(backup.header()));
+      }
+      return last;
+    });
+  }
+
+  /** Brings a state to the point at which the new cluster begins, and returns that. */
+  interface Beginning {
+    InstanceId reach(SurvivorState state) throws StorageException;
+  }
+
+  /** Writes the store of the only member of a new cluster. */
+  static void write(NodeConfig config, LogNode.Composer assembly, StateMachine machine,
+      ReadOnlyEnvironment.Source source, Beginning beginning) throws StorageException {
+    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, source);
     AssembledNode assembled = null;
     try {
       assembled = assembly.compose(environment);
       Storage storage = assembled.storage();
       storage.journal().replay((position, bytes) -> {});
       SurvivorState state = new SurvivorState(assembled.layers());
-      InstanceId last = replay(state, backup);
-      if (state.level() > assembly.hostsLevel().orElse(Feature.HIGHEST_LEVEL)) {
-        throw new StorageException(Feature.refusal("this backup", state.level()));
-      }
-      if (machine instanceof Partition partition) {
-        partition.requireOwn(BackupHeader.of(backup.header()));
-      }
+      InstanceId last = beginning.reach(state);
       Configuration alone = alone(state, config, storage);
       NewStore.write(
           storage, config, environment, last, state.snapshot(alone), state.checkpoint(alone));

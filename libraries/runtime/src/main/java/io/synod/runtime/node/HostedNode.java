@@ -24,6 +24,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.HostedReplica;
+import io.synod.node.InHost;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -34,6 +35,7 @@ import io.synod.runtime.node.io.NodeBudget;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopPool;
 import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.loop.MachineThread;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
@@ -48,8 +50,8 @@ import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
 import io.synod.serving.space.QueueSpace;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -77,6 +79,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private final CompletableFuture<Started> started = new CompletableFuture<>();
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
+  private volatile NodeHandle handle;
   private Shutdown shutdown;
   private ReplicaShare share;
   private Measurements measurements = Measurements.NONE;
@@ -151,7 +154,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.outlet = plan.group().isMaster() ? Runnable::run : parts.pool().outlet();
     this.budget = parts.budget().join(plan.group().isMaster(), () -> loop.post(() -> {}));
     this.threads = new NodeThreads(clock, timers, loop, parts.callbacks(),
-        new CallerFutures(parts.callbacks(), loop, budget.results()), true);
+        new CallerFutures(parts.callbacks(), loop, budget.results()),
+        plan.group().isMaster() ? new MachineThread(this + "-machine") : parts.pool().machine(),
+        true);
     this.replica = new HostedReplica(plan.copy().id(), plan.link(), clock, timers,
         plan.group().isMaster() ? timers : parts.pool().rounds(loop, timers));
   }
@@ -170,6 +175,13 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
           ? failed.in(skipName(plan.group())) : cause));
       then.run();
     });
+  }
+
+  /** Refuses new commands at these replicas, and blocks for a few seconds while open ones end. */
+  public static void drain(Collection<HostedNode> replicas) {
+    Farewell.await(CompletableFuture.allOf(replicas.stream()
+        .filter(each -> each.handle != null && !each.plan.group().isMaster())
+        .map(each -> each.handle.drain(false)).toArray(CompletableFuture<?>[]::new)));
   }
 
   /** Completed on the replica's loop, or fails with the reason why it cannot start. */
@@ -204,16 +216,15 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     } finally {
       replayed.run();
     }
-    node.core().replication().compareWithin(parts.budget().comparisons());
     replica.started(node.core(), config.modules().get(Slot.ELECTION),
         config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     share.follow(node.core());
     turn = node.turn(replica);
-    NodeHandle handle = node.handle(shutdown,
+    handle = node.handle(shutdown,
         () -> GroupBackup.fits(config) ? replica.variant() : "",
         Optional.of(parts.client().group(plan.group().id().name())));
-    started.complete(new Started(plan.group().id(), handle, node.clients(),
-        (backup, time) -> handle.holdForBackup(machine, backup, time)));
+    node.whenRestored(() -> started.complete(new Started(plan.group().id(), handle, node.clients(),
+        (backup, time) -> handle.holdForBackup(machine, backup, time))));
   }
 
   private void restore(Composition composition, Transport network) throws StorageException {
@@ -247,6 +258,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       share.leave();
     } else {
       failure.ifPresent(cause -> LOG.error("[{}] cannot start: {}", this, cause.toString(), cause));
+      threads.close();
     }
     started.completeExceptionally(new IllegalStateException("the replica " + this + " has stopped"
         + failure.map(cause -> ": " + cause).orElse(""), failure.orElse(null)));
@@ -268,13 +280,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   public void end() throws StorageException {
     turn.end();
     share.update();
-  }
-
-  @Override
-  public String current() {
-    String current = turn == null ? "" : turn.current();
-    return current.isEmpty() ? ""
-        : current + "To skip it, write " + skipName(plan.group()) + ": before its position. ";
   }
 
   @Override
@@ -352,8 +357,13 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     }
 
     @Override
-    public OptionalInt hostsLevel() {
-      return OptionalInt.of(plan.level());
+    public String howToSkip() {
+      return "To skip it, write " + skipName(plan.group()) + ": before its position. ";
+    }
+
+    @Override
+    public Optional<InHost> inHost() {
+      return Optional.of(new InHost(plan.level(), parts.budget().comparisons(), replica.forNode()));
     }
   }
 

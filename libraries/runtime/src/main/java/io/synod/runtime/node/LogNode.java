@@ -1,7 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.effect.MessageHandler;
-import io.synod.api.format.Feature;
+import io.synod.api.membership.Membership;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -13,6 +13,7 @@ import io.synod.api.node.Node;
 import io.synod.api.node.ProcessCounts;
 import io.synod.api.node.Traffic;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotInfo;
@@ -21,13 +22,14 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
 import io.synod.files.StoreGuard;
+import io.synod.node.InHost;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.finding.Concerns;
 import io.synod.node.store.StoreRefusedException;
-import io.synod.peers.liveness.PeerRecords;
-import io.synod.peers.timing.Periods;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.machine.MachineCalls;
+import io.synod.replication.machine.MachineRunner.Hook;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
@@ -38,12 +40,14 @@ import io.synod.runtime.node.io.HiddenMethods;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
 import io.synod.runtime.node.io.ProcessOutput;
-import io.synod.runtime.node.io.StandIn;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.MachineWorker;
+import io.synod.runtime.node.members.JoinRequests;
 import io.synod.runtime.node.members.NodeMembership;
 import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.runtime.node.monitor.MachineExtras;
 import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.monitor.ProcessResources;
@@ -56,11 +60,17 @@ import io.synod.security.SafeLog;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.ClientGuide;
 import io.synod.serving.space.Capacity;
+import io.synod.serving.space.CommandCheck;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
 import io.synod.serving.space.QueueSpace;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
@@ -76,10 +86,16 @@ final class LogNode implements NodeKind<Node> {
   private final long queueBytes;
   private final TransportNetwork network;
   private final PassiveAcceptorThreads passives;
+  private final MachineWorker worker;
   private final NodeCore core;
+  private final MachineExtras extras;
   private final RequestContext requests;
   private final NodeNotifier notifier;
   private final ClientGateway clients;
+  /** Complete once the node has started. */
+  private final CompletableFuture<Membership> membership = new CompletableFuture<>();
+  private final Optional<InHost> inHost;
+  private final Optional<String> refusalOfEmptyStore;
 
   /** Opens the store and creates the layers. If it throws, it has closed the store again. */
   interface Composer {
@@ -90,9 +106,19 @@ final class LogNode implements NodeKind<Node> {
       return false;
     }
 
-    /** For a replica in a host: the level of the cluster. */
-    default OptionalInt hostsLevel() {
-      return OptionalInt.empty();
+    /** Empty for a single node. */
+    default Optional<InHost> inHost() {
+      return Optional.empty();
+    }
+
+    /** Why the node must not start with a store that has nothing of any cluster, if that is so. */
+    default Optional<String> refusalOfEmptyStore() {
+      return Optional.empty();
+    }
+
+    /** A sentence that says how to skip a command; empty if its position is enough. */
+    default String howToSkip() {
+      return "";
     }
   }
 
@@ -109,10 +135,10 @@ final class LogNode implements NodeKind<Node> {
     AssembledNode assembled = null;
     try {
       assembled = composer.compose(environment);
-      return new LogNode(
-          config, assembled, environment, threads, certificate, measurements, composer, hidden);
+      return new LogNode(config, assembled, environment, threads, certificate, measurements,
+          composer, new Inspected(hidden, HiddenMethods.overriddenBy(machine)));
     } catch (StorageException | RuntimeException | Error e) {
-      closeSnapshots(config, environment);
+      closeSnapshots(config, environment, Runnable::run);
       if (assembled != null) {
         assembled.storage().close();
       }
@@ -120,33 +146,43 @@ final class LogNode implements NodeKind<Node> {
     }
   }
 
+  private record Inspected(HiddenMethods hidden, Set<Hook> overridden) {}
+
   private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
       NodeThreads threads, CertificateWatch certificate, Measurements measurements,
-      Composer composer, HiddenMethods hidden) {
+      Composer composer, Inspected machine) {
+    HiddenMethods hidden = machine.hidden();
     this.config = config;
     this.assembled = assembled;
     this.environment = environment;
     this.threads = threads;
     this.certificate = certificate;
     this.measurements = measurements;
+    this.inHost = composer.inHost();
+    this.refusalOfEmptyStore = composer.refusalOfEmptyStore();
     ProtocolStack layers = assembled.layers();
     Capacity capacity = MachineSpace.capacity(config.node(), environment.space(),
         environment.commons().heap(), environment.commons().budget().requests());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     network = new TransportNetwork(
-        assembled, config, threads.shared(), measurements, composer::willAnswer);
+        assembled, config, inHost.isPresent(), measurements, composer::willAnswer);
     passives = new PassiveAcceptorThreads(
         config, layers.context(), this::fromPassive, this::inbox, measurements);
     // A host watches its disk for all replicas. Else one stall would move thousands of leaders.
     ProcessSpace space =
-        new ProcessSpace(capacity, () -> !threads.shared() && output().isDiskSlow());
+        new ProcessSpace(capacity, () -> inHost.isEmpty() && output().isDiskSlow());
     certificate.offeredTo(assembled.transport());
+    worker = new MachineWorker(config.node().name(), threads.loop(), threads.machine(),
+        machine.overridden(), () -> doing(composer.howToSkip()));
+    threads.callbacks().watchdog().add(worker);
     core = new NodeCore(layers, new Surroundings(network, space,
         passives, Optional.of(OwnSettings.of(config, hidden.innermost(), certificate)),
         config.equalAtAllNodes(),
         limits -> FrameLimit.validationError(config, limits),
-        concerns -> addWarnings(concerns, hidden), composer.hostsLevel()));
+        concerns -> addWarnings(concerns, hidden), inHost, worker));
+    extras = new MachineExtras(core.replication().calls(), layers.machine(), layers.snapshots(),
+        environment.commons().stateBytes());
     output().connect(passives, core.peers()::sendsTo, measurements);
     output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
@@ -156,15 +192,23 @@ final class LogNode implements NodeKind<Node> {
     clients = new ClientGateway(config.node(), config.cluster(), threads.loop(), core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
-            environment.machine()::isForMembers, core.replication()::freesSpace,
-            notifier::isMember),
+            new CommandCheck(core.replication().calls(), layers.machine()), notifier::isMember),
         new ClientGuide(config.node(), layers.configurations(), core.report()::status,
             config.get(RuntimeSettings.ADVERTISE_MEMBERS), System::nanoTime),
         System::nanoTime, new ClientGateway.Reports(
             new NodeLog(SafeLog.of(ClientGateway.class), config.node()), traffic, measurements));
-    if (!threads.shared()) {
+    if (inHost.isEmpty()) {
       traffic.connectionsFrom(clients::connections);
     }
+  }
+
+  /** For a thread that watches the state machine. */
+  private String doing(String howToSkip) {
+    return core.replication().applying()
+        .map(position -> "It applies command " + position + ". If no replica can apply it,"
+            + " docs/repair.md says how to skip it. " + howToSkip)
+        .or(() -> core.replication().calls().running().map(call -> "It is in " + call + ". "))
+        .orElse("");
   }
 
   private ProcessCounts counts() {
@@ -184,9 +228,10 @@ final class LogNode implements NodeKind<Node> {
         .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
     hidden.warning().ifPresent(text -> concerns.warning(() -> Optional.of(text), "", 0));
     concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
+    concerns.warning(() -> extras.warning(), "the state fits into the heap again", 0);
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
-    if (!threads.shared()) {
+    if (inHost.isEmpty()) {
       StoreGuard.of(storage())
           .ifPresent(guard -> concerns.warning(guard::warning, "files", Long.MAX_VALUE));
     }
@@ -216,6 +261,7 @@ final class LogNode implements NodeKind<Node> {
   EventLoop.Turn turn(MessageHandler handler) {
     QueueSpace space = environment.commons().budget().requests();
     return new NodeTurn(core, handler, output().effects(), clients, notifier, threads.completions(),
+        new NodeTurn.Machine(worker, extras),
         () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()));
   }
 
@@ -224,8 +270,15 @@ final class LogNode implements NodeKind<Node> {
   }
 
   @Override
-  public void prepare() throws StorageException {
-    environment.snapshots().stored().start();
+  public void prepare() {
+    core.replication().calls().askFirst("open()", () -> {
+      try {
+        environment.snapshots().stored().start();
+      } catch (StorageException e) {
+        throw new UncheckedIOException(e);
+      }
+      return this;
+    }, opened -> {});
   }
 
   @Override
@@ -236,8 +289,11 @@ final class LogNode implements NodeKind<Node> {
   @Override
   public void replayed(InstanceId neededSnapshot) throws StorageException {
     refuseWithoutSnapshot(neededSnapshot);
+    if (refusalOfEmptyStore.isPresent() && core.isEmpty()) {
+      throw new StorageException(refusalOfEmptyStore.get());
+    }
     environment.snapshots().stored().replayed();
-    if (!threads.shared()) {
+    if (inHost.isEmpty()) {
       logMembers();
     }
   }
@@ -273,7 +329,7 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public ClientReceiver clients() {
-    return clients;
+    return inHost.isPresent() ? clients : new JoinRequests(config.node(), clients, membership);
   }
 
   @Override
@@ -284,30 +340,27 @@ final class LogNode implements NodeKind<Node> {
     } catch (StoreRefusedException e) {
       throw new StorageException(e.getMessage(), e);
     }
-    environment.started(storage());
-    if (!threads.shared()) {
+    if (inHost.isEmpty()) {
       LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
           storage().identity().incarnation(), storage().fresh() ? " (new)" : "");
     }
   }
 
   @Override
-  public Node handle(Shutdown shutdown) {
-    threads.loop().post(() -> startStandIn(shutdown));
-    return handle(shutdown, () -> "", Optional.empty());
+  public void whenRestored(Runnable then) {
+    core.replication().calls().afterLog(() -> {
+      try {
+        environment.started(storage());
+      } catch (StorageException e) {
+        throw new UncheckedIOException(e);
+      }
+      then.run();
+    });
   }
 
-  /** Only for a single node: a host vouches for its replicas. */
-  private void startStandIn(Shutdown shutdown) {
-    StandIn standIn = new StandIn(
-        threads.loop(), transport()::sendAside, Periods.of(config.settings()).heartbeat());
-    output().onHeartbeat((to, heartbeat) -> {
-      if (Feature.SIDE_CONNECTIONS.isIn(core.replication().level())) {
-        standIn.sent(to, heartbeat);
-      }
-    });
-    PeerRecords.of(core.layers().context()).coveredBy(standIn::coveredNanos);
-    standIn.runUntil(shutdown.done(), "synod-" + config.node() + "-stand-in");
+  @Override
+  public Node handle(Shutdown shutdown) {
+    return handle(shutdown, () -> "", Optional.empty());
   }
 
   private DiskSpace disk() {
@@ -319,19 +372,23 @@ final class LogNode implements NodeKind<Node> {
     NodeHandle node = new NodeHandle(
         new ProcessResources(config.data(), disk().reserve(), certificate::end, counts()), group,
         core, new MachineAccess(requests, core.machine(), core.report()::outage,
-            core.replication()::freesSpace, measurements, counts()),
+            new CommandCheck(core.replication().calls(), core.layers().machine()), extras,
+            measurements, counts()),
         shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), config));
-    threads.loop().post(
-        () -> environment.machine().background(node).ifPresent(notifier::addReplaceable));
+    membership.complete(node.membership());
+    MachineCalls calls = core.replication().calls();
+    threads.loop().post(() -> calls.afterLog(() -> calls.ask("background()",
+        () -> core.layers().machine().background(node),
+        listener -> listener.ifPresent(notifier::addReplaceable))));
     return node;
   }
 
   @Override
   public Shutdown.Resources resources() {
-    return new Shutdown.Resources(
-        this::closeNetwork, storage().journal(), this::closeStore, this::releaseCallers);
+    return new Shutdown.Resources(this::closeNetwork, storage().journal(), this::closeStore,
+        this::releaseCallers, worker::isCurrent);
   }
 
   private void closeNetwork() {
@@ -340,18 +397,27 @@ final class LogNode implements NodeKind<Node> {
   }
 
   private void closeStore() {
-    closeSnapshots(config, environment);
-    storage().close();
+    List<CompletableFuture<Void>> lastCall = new ArrayList<>(1);
+    closeSnapshots(config, environment, last -> lastCall.add(worker.finish(last)));
+    threads.callbacks().watchdog().remove(worker);
+    if (core.layers().machine() instanceof DiskStateMachine && !lastCall.get(0).isDone()) {
+      lastCall.get(0).thenRun(storage()::close); // it may still write to its directory
+    } else {
+      storage().close();
+    }
   }
 
   private void releaseCallers() {
     notifier.ended();
+    extras.close();
+    core.replication().rejectUnsent();
     requests.waiting().giveUpAll();
   }
 
-  private static void closeSnapshots(NodeConfig config, ProcessEnvironment environment) {
+  private static void closeSnapshots(
+      NodeConfig config, ProcessEnvironment environment, Consumer<Runnable> machine) {
     environment.closeMasterRegister();
-    if (environment.snapshots() != null && !environment.snapshots().close()) {
+    if (environment.snapshots() != null && !environment.snapshots().close(machine)) {
       LOG.warn("[{}] a snapshot is still being written while the store is closed", config.node());
     }
   }

@@ -27,12 +27,12 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.NodeCore;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.MachineBusyException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.StoredHeader;
 import io.synod.runtime.node.io.HiddenMethods;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
-import io.synod.runtime.node.members.LeadershipTransfer;
 import io.synod.runtime.node.members.NodeMembership;
 import io.synod.runtime.node.request.LogRequest;
 import io.synod.runtime.node.request.LoopQuery;
@@ -55,7 +55,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Passes the calls of the embedding program to the loop of a node. */
-final class NodeHandle implements Node, PortOwner, StopAdvisor {
+final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final String TOO_MANY = "too many requests wait for this node";
 
@@ -69,7 +69,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
   private final BiConsumer<byte[], Consumer<Outcome>> toAnyLeader;
   private final RequestContext requests;
   private final Shutdown shutdown;
-  private final LeadershipTransfer leadership;
+  private final Farewell farewell;
   private final NodeMembership membership;
   private final NodeNotifier notifier;
   private final StoredSnapshots snapshots;
@@ -96,7 +96,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
     this.toAnyLeader = machine.machine()::submit;
     this.requests = machine.requests();
     this.shutdown = shutdown;
-    this.leadership = new LeadershipTransfer(loop, core, timers);
+    this.farewell = new Farewell(loop, core, timers);
     this.notifier = notifier;
     this.membership = new NodeMembership(this::ask, core, services);
   }
@@ -170,13 +170,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
 
   @Override
   public CompletionStage<OpenWork> openWork() {
-    return ask(query -> {
-      try {
-        query.answer(core.replication().openWork());
-      } catch (RuntimeException | AssertionError e) { // from the state machine
-        query.refuse(e);
-      }
-    });
+    return ask(query -> core.replication().openWork(query::answer, query::refuse));
   }
 
   @Override
@@ -216,6 +210,11 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
   @Override
   public CompletionStage<Limits> limits() {
     return ask(query -> query.answer(core.replication().limits().valid()));
+  }
+
+  @Override
+  public boolean ignoresDataLimit() {
+    return machine.extras().ignoresDataLimit();
   }
 
   @Override
@@ -296,28 +295,25 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
     });
   }
 
-  /** Asks the state machine of this node, on its loop. */
+  /** Asks the state machine of this node. */
   CompletionStage<Optional<byte[]>> holdForBackup(StateMachine own, long backup, Duration time) {
-    return ask(query -> {
-      try {
-        Optional<byte[]> command =
-            Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null");
-        Optional<String> hidden = command.isPresent() ? Optional.empty() : new HiddenMethods(own)
-            .of("holdForBackup", inner -> inner.holdForBackup(backup, time).isPresent());
-        hidden.ifPresentOrElse(why -> query.refuse(new IllegalStateException(
-            "the backup could contain only a part of a transaction, because " + why)),
-            () -> query.answer(command));
-      } catch (Throwable e) { // user code may throw anything
-        query.refuse(new IllegalStateException(UserCode.threw("holdForBackup()", e), e));
-      }
-    });
+    return ask(query -> core.replication().calls().<Runnable>request("holdForBackup()", () -> {
+      Optional<byte[]> command =
+          Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null");
+      Optional<String> hidden = command.isPresent() ? Optional.empty() : new HiddenMethods(own)
+          .of("holdForBackup", inner -> inner.holdForBackup(backup, time).isPresent());
+      return () -> hidden.ifPresentOrElse(why -> query.refuse(new IllegalStateException(
+          "the backup could contain only a part of a transaction, because " + why)),
+          () -> query.answer(command));
+    }, Runnable::run, thrown -> query.refuse(thrown instanceof MachineBusyException ? thrown
+        : new IllegalStateException(UserCode.threw("holdForBackup()", thrown), thrown))));
   }
 
   private void save(LoopQuery<InputStream> query, boolean forced) {
     if (!forced && core.replication().checks().divergence() == Divergence.OWN_STATE) {
       query.refuse(new IllegalStateException("the state of " + config.node() + " differs from that"
-          + " of a majority: make the backup at another replica. To save this state, use"
-          + " 'synod backup --force' or Node.forceBackup()"));
+          + " of a majority, and either may be right. To save this one, use 'synod backup --force'"
+          + " or Node.forceBackup()"));
       return;
     }
     boolean begun = snapshot(query, written -> snapshots.open(
@@ -328,12 +324,20 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {
       timers.after(RETRY_NANOS, () -> save(query, forced)); // another snapshot is being written
+    } else if (core.replication().checks().warningOfStates().isPresent()) {
+      core.layers().context().log().warn("makes a backup while the states of the replicas differ:"
+          + " it has only the state of this one");
     }
   }
 
   @Override
   public CompletionStage<StateComparison> verify() {
     return ask(query -> core.replication().verifier().verify(query::answer, query::refuse));
+  }
+
+  @Override
+  public CompletionStage<StateComparison> acceptDifferences() {
+    return ask(query -> core.replication().verifier().accept(query::answer, query::refuse));
   }
 
   @Override
@@ -381,11 +385,16 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor {
     closePort = port;
   }
 
+  /** Refuses new commands. Completes when the open ones have ended, or the node has. */
+  CompletableFuture<?> drain(boolean handsOver) {
+    return CompletableFuture.anyOf(farewell.begin(handsOver), shutdown.done());
+  }
+
   @Override
   public void close() {
     closePort.run();
-    if (!loop.isCurrent()) {
-      leadership.await(shutdown.done());
+    if (!shutdown.isInside()) {
+      Farewell.await(drain(true));
     }
     shutdown.close();
   }

@@ -49,6 +49,11 @@ interface NodeKind<N> {
   /** The transport listens: takes part in the protocol. */
   void start() throws StorageException;
 
+  /** On the loop, after the start: runs {@code then} there when the stored state is back. */
+  default void whenRestored(Runnable then) {
+    then.run();
+  }
+
   /** Called by the thread that starts the node, when {@link #start} has returned. */
   N handle(Shutdown shutdown);
 }

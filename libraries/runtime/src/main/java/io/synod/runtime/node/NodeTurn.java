@@ -6,29 +6,29 @@ import io.synod.node.DurabilityRule;
 import io.synod.node.NodeCore;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.MachineWorker;
+import io.synod.runtime.node.monitor.MachineExtras;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.serving.gateway.ClientGateway;
 
-/** The end of a turn: first the core, then disk and network, then the callers. */
+/** The end of a turn: the core, the state machine, disk and network, and then the callers. */
 record NodeTurn(
     NodeCore core, MessageHandler handler, DurabilityRule effects, ClientGateway clients,
-    NodeNotifier notifier, CallerFutures completions, Runnable countWaiting)
+    NodeNotifier notifier, CallerFutures completions, Machine machine, Runnable countWaiting)
     implements EventLoop.Turn {
+  /** What a turn asks of the state machine. */
+  record Machine(MachineWorker worker, MachineExtras extras) {}
+
   @Override
   public boolean pending() {
     return effects.pending();
   }
 
   @Override
-  public String current() {
-    return core.replication().applying().map(position -> "It applies command " + position
-        + ". If no replica can"
-        + " apply it, docs/repair.md says how to skip it. ").orElse("");
-  }
-
-  @Override
   public void end() throws StorageException {
     effects.runUntilQuiet(handler);
+    machine.extras.renew();
+    machine.worker.endOfTurn();
     EventLoop.forgetInterrupt();
     effects.flush();
     countWaiting.run();

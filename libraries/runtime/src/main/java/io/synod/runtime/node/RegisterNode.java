@@ -162,7 +162,8 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
   @Override
   public Shutdown.Resources resources() {
     return new Shutdown.Resources(
-        transport()::close, storage().journal(), storage()::close, requests.waiting()::giveUpAll);
+        transport()::close, storage().journal(), storage()::close, requests.waiting()::giveUpAll,
+        () -> false);
   }
 
   /** Registers have no protocol for clients: clients of a log are disconnected. */

@@ -98,7 +98,7 @@ final class Rehearsal implements Clock {
       timers.fire();
       running.values().forEach(NodeCore::endOfTurn);
     }
-    return running.values().iterator().next().succession().leader()
+    return running.values().iterator().next().leadership().leader()
         .filter(leader -> outcomes.stream().anyMatch(Outcome.Applied.class::isInstance));
   }
 

@@ -2,15 +2,12 @@ package io.synod.runtime.node;
 
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
-import io.synod.callbacks.CallbackExecutor;
-import io.synod.callbacks.Watchdog;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.security.SafeLog;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * Ends a node that was closed, was killed or has failed. The loop itself closes the resources.
@@ -27,12 +25,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Shutdown {
   /** What must be closed. What was opened last is closed first. */
   record Resources(
-      Runnable network, Journal journal, Runnable snapshotsAndStore, Runnable callers) {}
+      Runnable network, Journal journal, Runnable snapshotsAndStore, Runnable callers,
+      BooleanSupplier isInMachine) {}
 
   private static final SafeLog LOG = SafeLog.of(Shutdown.class);
   private static final long LAST_FORCE_SECONDS = 10;
   private static final long LOOK_MILLIS = 100;
-  /** Longest time for the current turn of the loop, which may run code of the user. */
+  /** Longest time for the current turn of the loop, which may be held up by a plugin. */
   private static final long TURN_SECONDS = 10;
   /** Longest time for everything; each resource also has a shorter limit. */
   private static final long ALL_SECONDS = 40;
@@ -40,7 +39,7 @@ final class Shutdown {
   private final String self;
   private final EventLoop loop;
   private final CallerFutures completions;
-  private final CallbackExecutor callbacks;
+  private final NodeThreads threads;
   private final Resources resources;
   private final boolean shared;
   private final AtomicBoolean orderly = new AtomicBoolean();
@@ -52,7 +51,7 @@ final class Shutdown {
     this.self = self;
     this.loop = threads.loop();
     this.completions = threads.completions();
-    this.callbacks = threads.callbacks();
+    this.threads = threads;
     this.resources = resources;
     this.shared = threads.shared();
   }
@@ -89,10 +88,15 @@ final class Shutdown {
     stopAndWait();
   }
 
+  /** Whether the calling thread is one for which the end of the node waits. */
+  boolean isInside() {
+    return loop.isCurrent() || resources.isInMachine.getAsBoolean();
+  }
+
   private void stopAndWait() {
     loop.stop();
-    if (loop.isCurrent()) {
-      return; // the node ends after this turn
+    if (isInside()) {
+      return; // the node ends after this call
     }
     long start = System.nanoTime();
     boolean interrupted = false;
@@ -114,25 +118,14 @@ final class Shutdown {
 
   private boolean givesUp(long waitedNanos) {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(waitedNanos);
-    Watchdog.Stack where = loop.where();
-    if (isInExit(where)) {
-      LOG.error("[{}] close() does not wait for the node: its state machine has called"
-          + " System.exit(), which in turn waits for close(). Nothing that was acknowledged is"
-          + " lost. Let the state machine throw an exception instead", self, where);
-    } else if (seconds >= (loop.hasEnded() ? ALL_SECONDS : TURN_SECONDS)) {
-      LOG.error("[{}] close() gives up after {} s: the stack trace shows what does not end. Nothing"
-          + " that was acknowledged is lost. The data directory stays locked until this process"
-          + " ends", self, seconds, where);
-    } else {
+    if (seconds < (loop.hasEnded() ? ALL_SECONDS : TURN_SECONDS)) {
       return false;
     }
+    LOG.error("[{}] close() gives up after {} s: the stack trace shows what does not end. Nothing"
+        + " that was acknowledged is lost. The data directory stays locked until this process"
+        + " ends", self, seconds, loop.where());
     released.countDown();
     return true;
-  }
-
-  private static boolean isInExit(Throwable where) {
-    return Arrays.stream(where.getStackTrace())
-        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
   }
 
   /** Called on the loop after its last turn. */
@@ -156,9 +149,7 @@ final class Shutdown {
       completions.add(stopped, null);
     }
     attempt(completions::handOver);
-    if (!shared) {
-      attempt(callbacks::close);
-    }
+    attempt(threads::close);
     done.complete(failure);
     released.countDown();
   }

@@ -24,6 +24,15 @@ public final class NewDirectory {
     void writeTo(Path directory) throws StorageException;
   }
 
+  /** Whether that directory exists and has entries. */
+  public static boolean isInUse(Path directory) throws StorageException {
+    try {
+      return Files.exists(directory) && !FileTrees.list(directory).isEmpty();
+    } catch (IOException e) {
+      throw new StorageException("cannot read the directory " + directory + " (" + e + ")", e);
+    }
+  }
+
   /** Replaces nothing. The store is durable on return; if the writer throws, nothing is left. */
   public static void fill(Disk disk, Path directory, Writer writer) throws StorageException {
     try {
@@ -60,7 +69,7 @@ public final class NewDirectory {
       disk.forceDirectory(directory);
       writer.writeTo(unfinished);
       refuseOtherEntries(directory, List.of(unfinished)); // A node may have started just before.
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       disk.deleteTree(unfinished);
       throw e;
     }
@@ -82,7 +91,8 @@ public final class NewDirectory {
   static void refuseUnfinished(Path directory) throws StorageException {
     if (Files.exists(directory.resolve(INSIDE))) {
       throw new StorageException("the new store in " + directory + " is not complete: wait for"
-          + " 'synod restore' or 'synod members force', or empty the directory and run it again");
+          + " the import, 'synod restore' or 'synod members force', or empty the directory and run"
+          + " it again");
     }
   }
 }

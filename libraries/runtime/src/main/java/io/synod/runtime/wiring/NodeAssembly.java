@@ -12,6 +12,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
 import io.synod.node.LayerPlugins;
@@ -31,11 +32,17 @@ import java.util.stream.Stream;
 public final class NodeAssembly {
   private final NodeConfig config;
   private final PluginInjector plugins;
+  private final PeerAddress listen;
 
   /** An open store, and a transport that is not started. */
   public record StoreAndNetwork(Storage storage, Transport transport, ClusterLabel label) {}
 
   NodeAssembly(NodeConfig config, PluginInjector plugins) {
+    this(config, plugins, config.listen());
+  }
+
+  private NodeAssembly(NodeConfig config, PluginInjector plugins, PeerAddress listen) {
+    this.listen = listen;
     this.config = config;
     this.plugins = plugins;
   }
@@ -88,7 +95,12 @@ public final class NodeAssembly {
 
   /** The same with a configuration that has the same plugins. */
   public NodeAssembly with(NodeConfig other) {
-    return new NodeAssembly(other, plugins);
+    return new NodeAssembly(other, plugins, listen);
+  }
+
+  /** The same with the address that the transport binds. */
+  public NodeAssembly listeningAt(PeerAddress address) {
+    return new NodeAssembly(config, plugins, address);
   }
 
   /**
@@ -109,7 +121,7 @@ public final class NodeAssembly {
   }
 
   private <T> T create(List<Module> more, Function<Injector, T> parts) throws StorageException {
-    NodeModule node = new NodeModule(config);
+    NodeModule node = new NodeModule(config, listen);
     List<Module> modules = new ArrayList<>(more);
     modules.add(node);
     try {

@@ -7,6 +7,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
 import io.synod.runtime.config.HeapShare;
@@ -22,10 +23,12 @@ import java.util.Optional;
  */
 final class NodeModule extends AbstractModule {
   private final NodeConfig config;
+  private final PeerAddress listen;
   private Storage opened;
 
-  NodeModule(NodeConfig config) {
+  NodeModule(NodeConfig config, PeerAddress listen) {
     this.config = config;
+    this.listen = listen;
   }
 
   @Override
@@ -53,7 +56,7 @@ final class NodeModule extends AbstractModule {
   @Singleton
   Transport transport(@InUse Plugins.TransportPlugin plugin, Storage storage, ClusterLabel label) {
     Plugins.LocalEndpoint endpoint = new Plugins.LocalEndpoint(
-        config.cluster(), config.node(), storage.identity().incarnation(), config.listen());
+        config.cluster(), config.node(), storage.identity().incarnation(), listen);
     return SecuredTransports.node(plugin, endpoint, label::codec,
         HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
   }

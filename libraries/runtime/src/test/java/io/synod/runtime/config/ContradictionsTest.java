@@ -74,6 +74,7 @@ class ContradictionsTest {
   void aWindowThatIsTooLargeForAMessageIsRefused() {
     assertThat(errors(GOOD.replace("synod.transport = local", "") + """
         synod.replication.max-command = 8M
+        synod.transport.max-frame = 64M
         """)).singleElement().asString()
         .startsWith("synod.transport.max-frame = 67108864 is too small: synod.broadcast.window")
         .contains("synod.replication.max-command", "need 134283264");

@@ -122,7 +122,7 @@ public final class RocksStateMachine<S> extends ForwardingStateMachine implement
   public Optional<LogicalState> logicalState(Context context) {
     LogicalState inHeap = typed.logicalState(context).orElseThrow();
     RocksStore.View view = store().view();
-    SnapshotContent tables = StoredTables.canonical(typed, view.content());
+    SnapshotContent tables = StoredTables.canonical(typed, context, view.content());
     String version = inHeap.version() + StoredTables.form(typed, context);
     return Optional.of(new LogicalState(version, new SnapshotContent() {
       @Override

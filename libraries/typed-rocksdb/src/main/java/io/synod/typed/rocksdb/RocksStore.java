@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The data of a {@link DiskStateMachine} in RocksDB. Changes collect in the heap until the end of a
- * batch. They also stay there while another thread writes a checkpoint, so the loop never waits for
- * a flush. For the loop thread. Errors are {@link UncheckedIOException}s.
+ * batch. They also stay there while another thread writes a checkpoint, so no command waits for
+ * a flush. For the state machine's thread. Errors are {@link UncheckedIOException}s.
  */
 public final class RocksStore implements SortedBytes.Store {
   /** What a checkpoint has held back is written in such steps, to keep the turns short. */
@@ -35,7 +35,7 @@ public final class RocksStore implements SortedBytes.Store {
   /** What the budget knows of: these, and the changes before a checkpoint. */
   private long reported;
 
-  /** The content at one moment, for any thread. The loop must release it. */
+  /** The content at one moment, for any thread. The state machine must release it. */
   public record View(SortedBytes content, Runnable release) {}
 
   /** A checkpoint, and the changes before it that it must write first. */

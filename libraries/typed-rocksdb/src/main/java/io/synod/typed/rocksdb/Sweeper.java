@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  *
  * <p>A sweep goes through all keys in small steps, each of which waits for room on the disk.
  * RocksDB's CompactOnDeletionCollector would not wait, and could fill the disk, because the node's
- * snapshot keeps the replaced files for a while. For one thread, which is not the loop.
+ * snapshot keeps the replaced files for a while. For one thread, but not that of commands.
  */
 final class Sweeper {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);

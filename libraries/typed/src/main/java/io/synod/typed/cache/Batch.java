@@ -1,5 +1,6 @@
 package io.synod.typed.cache;
 
+import io.synod.api.message.KnownError;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
  */
 final class Batch {
   private static final Outcome HELD_BACK =
-      new Outcome.Rejected(Outcome.Rejected.Reason.STATE_MACHINE, Leases.LEASED);
+      new Outcome.Rejected(Outcome.Rejected.Reason.STATE_MACHINE, KnownError.LEASED.words());
 
   private final Link link;
   private final Holder holder;

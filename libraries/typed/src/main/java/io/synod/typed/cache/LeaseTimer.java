@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * Finds out at a replica which leases have run out. Not replicated; loop thread only.
+ * Finds out at a replica which leases have run out. Not replicated; for one thread.
  *
  * <p>A holder counts from sending its request, and a replica from a moment after it has applied
  * that. So when the longest lease has passed on the replica's monotonic clock, the holder has

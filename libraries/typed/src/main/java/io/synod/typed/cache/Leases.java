@@ -1,5 +1,6 @@
 package io.synod.typed.cache;
 
+import io.synod.api.message.KnownError;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Command;
 import io.synod.typed.Guard;
@@ -25,9 +26,6 @@ public record Leases(Terms terms, Content content) implements Guard {
       LeaseCommands.Acquire.class, LeaseCommands.Grant.class, LeaseCommands.Renew.class,
       LeaseCommands.Release.class, LeaseCommands.Write.class, LeaseCommands.NewsFor.class,
       LeaseCommands.News.class, LeaseCommands.IsCached.class);
-
-  static final String LEASED = "clients may have cached what this command changes: submit it with"
-      + " a TypedClient or a LeaseClient, which revoke their leases";
 
   /** Leases of 2 s, clocks that drift by 1 %, and at most 10,000 leases. */
   public Leases() {
@@ -94,7 +92,7 @@ public record Leases(Terms terms, Content content) implements Guard {
         && renew.orders().values().stream().anyMatch(order -> order <= restoredAt)) {
       throw new CommandRejectedException("these leases are from before a restore");
     } else if (holdsBack(command, keys, queue().endedUpTo() < restoredAt)) {
-      throw new CommandRejectedException(LEASED);
+      throw new CommandRejectedException(KnownError.LEASED.words());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.synod.typed.cache;
 
 import io.synod.api.effect.Timers;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -153,6 +154,6 @@ final class Link {
   /** Whether a command had no effect because of leases. */
   static boolean isHeldBack(Throwable failure) {
     return isRejected(failure, Outcome.Rejected.Reason.STATE_MACHINE)
-        && Leases.LEASED.equals(failure.getMessage());
+        && KnownError.of(failure.getMessage()) == KnownError.LEASED;
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
  * Holds requests back at one replica, and gets them places in the {@link LockQueue}. Neither a
  * query nor a rejected command may change the state, so it asks for the places in notes. A client
  * therefore only has to repeat its request, and needs no right to write. The fields of this class
- * are not replicated, and decide only which notes it writes. Loop thread only.
+ * are not replicated, and decide only which notes it writes. For one thread.
  */
 public final class LockKeeper {
   /** Most locks end sooner. It also leaves transactions time between the reads of a watch. */

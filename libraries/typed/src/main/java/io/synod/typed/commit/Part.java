@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * What a transaction does in one group, implemented by a record. Its keys are locked from
- * {@link #prepare} until the transaction ends. Every replica calls both methods on its event loop,
+ * {@link #prepare} until the transaction ends. Each replica's state machine calls both methods,
  * and they must be as deterministic as {@link Command#apply}.
  *
  * <p>A part can also be submitted alone, as a command.

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 public final class RecordsSignal {
   private volatile CompletableFuture<Void> present = new CompletableFuture<>();
 
-  /** On the loop, often. */
+  /** On the state machine's thread, often. */
   public void lookAt(Transactions.In state) {
     boolean any = !Ledger.of(state).entries().isEmpty();
     if (any && !present.isDone()) {
@@ -16,7 +16,7 @@ public final class RecordsSignal {
     }
   }
 
-  /** Any thread. The task may run on the loop. */
+  /** Any thread. The task may run on the state machine's thread. */
   void whenPresent(Runnable task) {
     present.thenRun(task);
   }

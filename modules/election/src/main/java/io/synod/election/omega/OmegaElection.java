@@ -46,7 +46,6 @@ final class OmegaElection implements WeakLeaderElection {
   /** Nodes that are no members, with the tick of the last answer to each. */
   private final Map<NodeId, Long> answered = new TreeMap<>();
   private long lastTick;
-  private long coveredAtLastTick;
   /** The time of the last message to the others. */
   private long announcedNanos;
   private long ticks;
@@ -286,10 +285,7 @@ final class OmegaElection implements WeakLeaderElection {
 
   private void tick() {
     long now = context.clock().nanos();
-    // A pause that the others have not noticed outdates none of their reports.
-    long covered = records.coveredNanos() - coveredAtLastTick;
-    coveredAtLastTick += covered;
-    long elapsed = Math.max(0, now - lastTick - covered);
+    long elapsed = Math.max(0, now - lastTick);
     lastTick = now;
     long counted = Math.min(elapsed, timeouts.heartbeat());
     for (Peer peer : peers.members()) {

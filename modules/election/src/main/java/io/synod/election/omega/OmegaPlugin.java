@@ -64,7 +64,7 @@ public final class OmegaPlugin implements Plugins.Election {
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.election.timeout",
       Duration.ofNanos(6 * Durations.HEARTBEAT), Duration.ofMillis(3), Duration.ofMinutes(1),
       "time without a message after which a node is suspected; it grows each time that this was"
-          + " wrong; 2s by default if the state is on disk");
+          + " wrong; 2s by default if the state is on disk, or a command may exceed 8M");
 
   /** The longest timeout. */
   public static final Setting<Duration> TIMEOUT_MAX = Setting.duration("synod.election.timeout-max",

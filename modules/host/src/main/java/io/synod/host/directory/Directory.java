@@ -102,10 +102,22 @@ public final class Directory implements StateMachine {
             + context.logFormat() + ", which the release of " + o.host().name() + " cannot run."
             + " Start it with the release of the others");
       }
+      if (order instanceof Order.Register o && entries.host(o.host().name()).isEmpty()
+          && !mayBeNew()) {
+        Feature.refusalOfNames(List.of(o.host().name()), entries.level())
+            .ifPresent(why -> refuseIf(true, why));
+      }
       return run(order);
     } catch (IllegalArgumentException refusal) {
       throw new CommandRejectedException(refusal.getMessage());
     }
+  }
+
+  /** A new cluster gets its level only when all its founders have registered. */
+  private boolean mayBeNew() {
+    return entries.size() <= 1 && entries.members().stream()
+        .flatMap(name -> entries.host(name).stream())
+        .allMatch(host -> Feature.DOTTED_NAMES.isIn(host.profile().highestLevel()));
   }
 
   @Override

@@ -31,8 +31,10 @@ import io.synod.node.Activity;
 import io.synod.node.Activity.Pace;
 import io.synod.node.NodeCore;
 import io.synod.node.status.StatusReport;
+import io.synod.peers.fitness.MemberFacts;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -84,6 +86,11 @@ public final class HostedReplica implements MessageHandler {
     return plugins;
   }
 
+  /** For the {@code InHost} of the node. */
+  public Activity.Host forNode() {
+    return new ForNode();
+  }
+
   /** Sets who sees the messages that really arrive from peers, without those that are replayed. */
   public void watch(BiConsumer<NodeId, Message> arrivals) {
     watcher = arrivals;
@@ -113,7 +120,7 @@ public final class HostedReplica implements MessageHandler {
     eras = node.layers().configurations();
     election = node.layers().election();
     log = node.layers().broadcast();
-    activity = node.runsInHost(new ForNode());
+    activity = node.activity().orElseThrow();
     keeper = new GroupKeeper(node, context, eras, log, host, entry);
     variant = new VariantKeeper(node, activity, context, eras, log, host, entry, running);
     decided = log.decided();
@@ -304,7 +311,7 @@ public final class HostedReplica implements MessageHandler {
   private void endOfRound() {
     keeper.check(this::isReachable);
     if (!keeper.isMoving()) {
-      core.succession().follow(
+      core.leadership().follow(
           new LeaderWish(variant.entry(), hostName, host.liveness(), this::isReachable));
     }
     variant.check(state() != ReplicaReport.State.LEADERLESS);
@@ -374,8 +381,9 @@ public final class HostedReplica implements MessageHandler {
   }
 
   /** As {@link NodeCore#beforeDeletion}. */
-  public Optional<byte[]> beforeDeletion() {
-    return core.beforeDeletion();
+  public void beforeDeletion(
+      Consumer<Optional<byte[]>> then, Consumer<String> failed, Consumer<String> late) {
+    core.beforeDeletion(then, failed, late);
   }
 
   /** Takes the commands and queries of hosts. */
@@ -410,19 +418,14 @@ public final class HostedReplica implements MessageHandler {
     }
 
     @Override
-    public boolean hasSlowDisk(NodeId member) {
-      return isAtHostWith(Condition.Extent.SLOW, member);
-    }
-
-    @Override
-    public boolean lacksSpace(NodeId member) {
-      return isAtHostWith(Condition.Extent.FULL, member);
-    }
-
-    private boolean isAtHostWith(Condition.Extent trouble, NodeId member) {
+    public MemberFacts.Disk diskOf(NodeId member) {
       Liveness hosts = host.liveness();
-      return !hosts.conditions().isEmpty() && Copy.named(member)
-          .filter(copy -> hosts.conditionOf(copy.host()).extent() == trouble).isPresent();
+      return Optional.of(member).filter(any -> !hosts.conditions().isEmpty()).flatMap(Copy::named)
+          .map(copy -> switch (hosts.conditionOf(copy.host()).extent()) {
+            case SLOW -> MemberFacts.Disk.HANGING;
+            case FULL -> MemberFacts.Disk.FULL;
+            default -> MemberFacts.Disk.GOOD;
+          }).orElse(MemberFacts.Disk.GOOD);
     }
 
     @Override

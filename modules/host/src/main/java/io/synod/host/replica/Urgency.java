@@ -59,7 +59,8 @@ enum Urgency {
       StoreCheckMessage.AnnounceCluster.class, StoreCheckMessage.CompareSettings.class,
       StoreCheckMessage.SettingsEqual.class,
       StoreCheckMessage.CommonHeartbeat.class, StoreCheckMessage.LogDiffers.class,
-      BroadcastMessage.FetchSnapshot.class, ReplicationMessage.SnapshotPending.class);
+      BroadcastMessage.FetchSnapshot.class, ReplicationMessage.SnapshotPending.class,
+      ReplicationMessage.FetchFeed.class, ReplicationMessage.FeedPart.class);
   private static final ClassValue<Urgency> BY_KIND = new ClassValue<>() {
     @Override
     protected Urgency computeValue(Class<?> kind) {

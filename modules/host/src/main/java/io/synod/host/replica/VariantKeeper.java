@@ -95,14 +95,14 @@ final class VariantKeeper {
             entry.id(), entry.revisionNumber(), entry.restarting().orElseThrow().number()));
       } else {
         stage = new Draining(now());
-        core.succession().leave();
+        core.leadership().leave();
       }
     }
   }
 
   private void restartIfDrained(long nanos) {
     if (nanos >= MOST_DRAIN_NANOS || nanos >= LEAST_DRAIN_NANOS && !activity.hasRequests()
-        && !core.succession().awaitsSuccessor()) {
+        && !core.leadership().awaitsSuccessor()) {
       stage = new Waiting();
       host.restart();
     }

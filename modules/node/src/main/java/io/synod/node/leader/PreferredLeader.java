@@ -5,33 +5,29 @@ import io.synod.api.effect.PluginMessages;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.plugin.PluginHost;
 import io.synod.peers.liveness.FailureDetector;
-import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Moves the leadership to the best member of the {@link LeaderPreference}, above any election. Each
- * listed member reports to the leader while it is fit to lead. Only the leader acts: it transfers
- * the leadership to a better member whose reports have had no gap for long enough.
+ * listed member reports to the leader while it is fit to lead. Only the leader acts: it gives
+ * {@link Leadership} a better member whose reports have had no gap for long enough.
  *
  * <p>Both must give that member the same rank. So each transfer lowers the rank that the leader has
  * in its own list, and different lists cannot pass the leadership around.
@@ -41,10 +37,6 @@ import java.util.function.Predicate;
  */
 final class PreferredLeader {
   private static final String CHANNEL = "synod.prefer";
-  /** A member has caught up if it has applied what was decided so many ticks ago. */
-  private static final int LAG_TICKS = 5;
-  /** The same in instances, for a host. Under load no report of progress is quite up to date. */
-  private static final long LAG_IN_HOST = 1_000;
 
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
@@ -54,57 +46,46 @@ final class PreferredLeader {
   private final PluginMessages messages;
   private final FailureDetector detector;
   private final Conditions node;
-  private final Map<NodeId, Probation> probations = new TreeMap<>();
-  private final Deque<InstanceId> decided = new ArrayDeque<>();
+  private final Consumer<NodeId> due;
   private final Set<NodeId> warned = new TreeSet<>();
-  private final Map<NodeId, Long> askedAt = new TreeMap<>();
   private LeaderPreference preference;
   private long ticks;
-  /** Null before the first leader. */
-  private Term term;
-  /** The member that this leader has asked for, until another node leads; usually null. */
-  private NodeId asked;
   /** Creating the quorums of a configuration can be expensive. Null at first. */
   private Support support;
-
-  private record Term(NodeId leader, long since) {}
 
   private record Support(Configuration configuration, LeaderSupport needed) {}
 
   /**
    * What the other parts of this node allow.
    *
-   * @param healthy whether the store and the disk of a member allow it to lead, as far as known
+   * @param fit whether a member could take over now, as far as this node knows
+   * @param probation for how long a member must have been fit
    * @param changing whether this node is changing the members, or waits for a slow link
    */
-  record Conditions(Predicate<NodeId> healthy, BooleanSupplier changing) {}
+  record Conditions(
+      Predicate<NodeId> fit, Function<NodeId, Probation> probation, BooleanSupplier changing) {}
 
   /** Does nothing before {@link #start}. */
-  PreferredLeader(NodeContext context, ConfigurationSource configurations,
-      Function<Configuration, QuorumSystem> quorums, WeakLeaderElection election,
-      TotalOrderBroadcast broadcast, PluginHost plugins, FailureDetector detector,
-      Conditions node) {
-    this.configurations = configurations;
-    this.quorums = quorums;
-    this.election = election;
-    this.broadcast = broadcast;
-    this.context = context;
+  PreferredLeader(ProtocolStack layers, PluginHost plugins, FailureDetector detector,
+      Conditions node, Consumer<NodeId> due) {
+    this.due = due;
+    this.configurations = layers.configurations();
+    this.quorums = layers.quorums();
+    this.election = layers.election();
+    this.broadcast = layers.broadcast();
+    this.context = layers.context();
     this.messages = plugins.messages(CHANNEL, this::onReport);
     this.detector = detector;
     this.node = node;
-    adopt(LeaderPreference.of(context.settings()));
+    this.preference = LeaderPreference.of(context.settings());
   }
 
-  private void adopt(LeaderPreference wanted) {
-    preference = wanted;
-    probations.clear();
-    askedAt.clear();
-    long waitNanos = context.settings().nanos(LeaderPreference.AFTER);
-    preference.order().forEach(id -> probations.put(id, new Probation(waitNanos)));
+  LeaderPreference preference() {
+    return preference;
   }
 
   public void start() {
-    if (probations.isEmpty()) {
+    if (preference.order().isEmpty()) {
       return;
     }
     preference.order().stream().filter(id -> !active().mayLead(id)).forEach(id -> context.log()
@@ -116,50 +97,26 @@ final class PreferredLeader {
 
   private void tick() {
     ticks++;
-    decided.add(broadcast.decided());
-    if (decided.size() > LAG_TICKS + 1) {
-      decided.remove();
-    }
     if (leads()) {
       detector.records().keepFitnessOf(election.candidates());
-      dueSuccessor(detector::hasBeenFit).ifPresent(successor -> {
-        context.log().info("handing leadership to " + successor + ", because "
-            + LeaderPreference.PREFER.key() + " ranks it higher, and it is healthy and has caught"
-            + " up");
-        transferTo(successor);
-      });
-    } else if (probations.containsKey(context.self()) && isFit()) {
+      dueSuccessor(detector::hasBeenFit).ifPresent(due);
+    } else if (preference.order().contains(context.self()) && isFit()) {
       election.leader().ifPresent(this::report);
     }
   }
 
   /** In a host, this takes the place of the ticks. */
   void follow(HostPreference host) {
-    List<NodeId> order = host.order();
-    if (!order.equals(preference.order())) {
-      adopt(new LeaderPreference(order));
-    }
+    preference = new LeaderPreference(host.order());
     if (broadcast.leading()) {
-      dueSuccessor((id, nanos) -> host.isFit(id) && couldTakeOver(id) && mayAskAgain(id))
-          .ifPresent(this::transferTo);
+      dueSuccessor((id, nanos) -> host.isFit(id) && election.candidates().contains(id))
+          .ifPresent(due);
     }
-  }
-
-  /** No longer than the probation of a host: the group would sleep before the pause has ended. */
-  private boolean mayAskAgain(NodeId member) {
-    return !askedAt.containsKey(member)
-        || context.clock().nanos() - askedAt.get(member) >= Durations.PATIENCE;
-  }
-
-  private boolean couldTakeOver(NodeId member) {
-    return node.healthy().test(member) && election.candidates().contains(member)
-        && broadcast.progressOf(member).filter(its -> its.active().equals(configurations.active())
-            && broadcast.decided().number() - its.decided().number() <= LAG_IN_HOST).isPresent();
   }
 
   private boolean isFit() {
     Configuration active = active();
-    if (!active.mayLead(context.self()) || !node.healthy().test(context.self())) {
+    if (!active.mayLead(context.self()) || !node.fit().test(context.self())) {
       return false;
     }
     if (support == null || !support.configuration().equals(active)) {
@@ -182,18 +139,18 @@ final class PreferredLeader {
   private void onReport(NodeId from, byte[] bytes) {
     ByteBuffer report = ByteBuffer.wrap(bytes);
     long number = report.getLong();
-    long delivered = report.getLong();
+    report.getLong(); // only leaders of earlier releases need the instance
     int rank = report.getInt();
     if (!leads() || !active().mayLead(from)) {
       return;
     }
-    if (!probations.containsKey(from) || rank != rankAmongMembers(from)) {
+    if (!preference.order().contains(from) || rank != rankAmongMembers(from)) {
       if (warned.add(from)) {
         context.log().warn(from + " has another " + LeaderPreference.PREFER.key() + " than this"
             + " node, which has " + preference.order() + "; so the leadership does not move to "
             + from + ". Give all nodes the same list");
       }
-    } else if (delivered >= decided.element().number()) {
+    } else if (node.fit().test(from)) {
       detector.records().reportedFit(from, number);
     }
   }
@@ -207,40 +164,15 @@ final class PreferredLeader {
   /** Waits for the best member that is steady, so that the leadership moves only once. */
   private Optional<NodeId> dueSuccessor(BiPredicate<NodeId, Long> hasBeenFit) {
     return preference.order().stream()
-        .filter(id -> preference.prefers(id, context.self()))
-        .filter(id -> hasBeenFit.test(id, probations.get(id).steadyNanos())).findFirst()
-        .filter(id -> hasBeenFit.test(id, probations.get(id).nanos()))
+        .filter(id -> preference.prefers(id, context.self()) && node.fit().test(id))
+        .filter(id -> hasBeenFit.test(id, node.probation().apply(id).steadyNanos())).findFirst()
+        .filter(id -> hasBeenFit.test(id, node.probation().apply(id).nanos()))
         .filter(id -> !node.changing().getAsBoolean());
   }
 
-  private void transferTo(NodeId successor) {
-    if (successor.equals(asked)) {
-      probations.get(successor).lost(0);
-    }
-    asked = successor;
+  /** The leader has changed, or is about to: all must show again that they are fit. */
+  void beginAgain() {
     detector.records().keepFitnessOf(List.of());
-    askedAt.put(successor, context.clock().nanos());
-    election.transferTo(successor);
-  }
-
-  /** This node follows that leader now, perhaps again. */
-  public void onLeader(NodeId leader) {
-    long now = context.clock().nanos();
-    detector.records().keepFitnessOf(List.of());
-    if (term != null && term.leader().equals(leader)) {
-      return;
-    }
-    if (term != null && preference.prefers(term.leader(), leader)) {
-      probations.get(term.leader()).lost(now - term.since());
-    }
-    term = new Term(leader, now);
-    asked = null;
-  }
-
-  /** The best listed one of these members that is fit now, for a leader that stops. */
-  Optional<NodeId> bestOf(Set<NodeId> candidates) {
-    return preference.order().stream().filter(candidates::contains)
-        .filter(id -> detector.hasBeenFit(id, 0)).findFirst();
   }
 
   private boolean leads() {

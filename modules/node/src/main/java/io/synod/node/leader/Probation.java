@@ -1,6 +1,6 @@
 package io.synod.node.leader;
 
-/** For how long a preferred member must be fit before it takes over. Failed tries double it. */
+/** For how long a member must wait before it is asked to lead. Failed tries double it. */
 public final class Probation {
   private static final int MAX_DOUBLINGS = 6;
 

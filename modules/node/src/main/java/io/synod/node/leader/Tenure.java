@@ -10,12 +10,13 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Schedule;
+import io.synod.replication.apply.AppliedState;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Does this node lead, as far as its application is concerned? The election cannot tell: it counts
@@ -30,19 +31,19 @@ public final class Tenure {
   private final NodeContext context;
   private final TotalOrderBroadcast log;
   private final FailureDetector detector;
-  private final Function<InstanceId, Long> tokens;
+  private final Supplier<AppliedState> applied;
   private final long timeout;
   private boolean watched;
   /** Null while this node does not lead. */
   private Term term;
 
   /** {@code tokens} gives the fencing token for an applied instance. */
-  public Tenure(ProtocolStack layers, FailureDetector detector, Function<InstanceId, Long> tokens) {
+  public Tenure(ProtocolStack layers, FailureDetector detector, Supplier<AppliedState> applied) {
     this.layers = layers;
     this.context = layers.context();
     this.log = layers.broadcast();
     this.detector = detector;
-    this.tokens = tokens;
+    this.applied = applied;
     this.timeout = context.settings().nanos(ReplicationSettings.QUORUM_TIMEOUT);
   }
 
@@ -60,14 +61,26 @@ public final class Tenure {
 
   /** The fencing token of this node, if it leads and has applied what earlier leaders decided. */
   public Optional<Long> token() {
+    return delivered().filter(first -> !applied.get().instance().before(first))
+        .map(first -> applied.get().tokens().tokenOf(first));
+  }
+
+  /** This node while it has a token, or else another one that is elected and heard. */
+  public Optional<NodeId> leader() {
+    return token().isPresent() ? Optional.of(context.self()) : layers.election().leader()
+        .filter(other -> !other.equals(context.self()) && detector.hears(other));
+  }
+
+  /** The first instance of this leadership, once it is delivered. */
+  private Optional<InstanceId> delivered() {
     follow();
     return term == null ? Optional.empty()
-        : term.begin.filter(first -> !log.delivered().before(first)).map(tokens);
+        : term.begin.filter(first -> !log.delivered().before(first));
   }
 
   /** Lets a leader without a token propose an entry, whose instance gives one. */
   public void requestToken() {
-    if (token().isEmpty() && log.leading() && (term == null || term.begin.isPresent())) {
+    if (delivered().isEmpty() && log.leading() && (term == null || term.begin.isPresent())) {
       log.proposeLogTime();
     }
   }

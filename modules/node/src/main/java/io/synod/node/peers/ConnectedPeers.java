@@ -117,7 +117,9 @@ public final class ConnectedPeers {
       // Just after a start nobody is heard yet, and no log is compared.
       silent.stream().filter(detector::isSilent).forEach(eras::remind);
     }
-    if (broadcast.leading() && silent.stream().anyMatch(active().acceptors()::contains)) {
+    // Also in phase 1: a restarted auxiliary that has missed the era waits for former acceptors.
+    if (election.leader().equals(Optional.of(context.self()))
+        && silent.stream().anyMatch(active().acceptors()::contains)) {
       eras.askAuxiliaries(new TreeSet<>());
     } else if (active().mayLead(context.self())) {
       TreeSet<NodeId> recent = new TreeSet<>(active().auxiliaries());

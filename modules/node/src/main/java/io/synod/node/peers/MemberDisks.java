@@ -1,28 +1,22 @@
 package io.synod.node.peers;
 
-import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.DiskState;
-import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Finding;
-import io.synod.peers.liveness.FailureDetector;
+import io.synod.peers.fitness.MemberFacts;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
  * Knows the state of the members' disks, and which have no space for more commands. Commands need
- * space at the leader and at a write quorum; a leader without space transfers leadership to another
- * member. So does a leader whose disk does not answer. Loop thread only.
+ * space at the leader and at a write quorum. Loop thread only.
  */
 public final class MemberDisks {
   /** A disk can be slow for a moment, and a new leader costs a moment, too. */
@@ -32,25 +26,23 @@ public final class MemberDisks {
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
   private final WeakLeaderElection election;
-  private final TotalOrderBroadcast broadcast;
   private final Notices notices;
-  private final FailureDetector detector;
   private final OwnSpace space;
+  private final Function<NodeId, MemberFacts.Disk> ofHost;
   private Optional<String> clusterFull = Optional.empty();
   private DiskState state = DiskState.GOOD;
   private long changedAt;
 
   MemberDisks(NodeContext context, ConfigurationSource configurations,
       Function<Configuration, QuorumSystem> quorums, WeakLeaderElection election,
-      TotalOrderBroadcast broadcast, Notices notices, FailureDetector detector, OwnSpace space) {
+      Notices notices, OwnSpace space, Function<NodeId, MemberFacts.Disk> ofHost) {
+    this.ofHost = ofHost;
     this.context = context;
     this.space = space;
     this.configurations = configurations;
     this.quorums = quorums;
     this.election = election;
-    this.broadcast = broadcast;
     this.notices = notices;
-    this.detector = detector;
   }
 
   /** Why this node rejects commands for lack of space. */
@@ -76,27 +68,43 @@ public final class MemberDisks {
     return id.equals(context.self()) ? state : notices.disk(id);
   }
 
+  /** The same, with how long it has lasted, and with what the hosts know. */
+  public MemberFacts.Disk factOf(NodeId id) {
+    MemberFacts.Disk machine = ofHost.apply(id);
+    if (machine == MemberFacts.Disk.HANGING
+        || machine == MemberFacts.Disk.FULL && wasLastFull(id)) {
+      return machine;
+    }
+    return switch (of(id)) {
+      case GOOD -> MemberFacts.Disk.GOOD;
+      case FULL -> MemberFacts.Disk.FULL;
+      case SLOW -> context.clock().nanos()
+          - (id.equals(context.self()) ? changedAt : notices.diskSince(id)) >= HANGS_NANOS
+          ? MemberFacts.Disk.HANGING : MemberFacts.Disk.SLOW;
+    };
+  }
+
   /** Also if it has said so long ago: a replica in a host repeats no notice while it sleeps. */
-  public boolean wasLastFull(NodeId id) {
+  private boolean wasLastFull(NodeId id) {
     return id.equals(context.self()) ? isFull() : notices.wasLastFull(id);
   }
 
-  public void endOfTurn() {
+  /** Looks at the own disk; returns whether its state has changed. */
+  public boolean update() {
     DiskState now = space.disk();
-    if (state != now) {
-      state = now;
-      changedAt = context.clock().nanos();
-      notices.tell();
-      check();
+    if (state == now) {
+      return false;
     }
+    state = now;
+    changedAt = context.clock().nanos();
+    notices.tell();
+    check();
+    return true;
   }
 
   /** Called every second, and after each change. */
   public void check() {
     Configuration active = configurations.activeConfiguration();
-    if (state == DiskState.SLOW && context.clock().nanos() - changedAt >= HANGS_NANOS) {
-      leave(active);
-    }
     TreeSet<NodeId> without = new TreeSet<>(active.acceptors());
     without.removeIf(id -> of(id) != DiskState.FULL);
     if (without.isEmpty()) {
@@ -106,9 +114,6 @@ public final class MemberDisks {
     TreeSet<NodeId> others = new TreeSet<>(active.acceptors());
     others.removeAll(without);
     boolean enough = quorums.apply(active).isWriteQuorum(others);
-    if (isFull() && enough) {
-      transferToOneOf(others, active);
-    }
     boolean refuses = !enough || election.leader().filter(without::contains).isPresent();
     refuse(refuses ? Optional.of("the disks of these members are almost full: " + without
         + "; free some space there") : Optional.empty());
@@ -117,29 +122,5 @@ public final class MemberDisks {
   private void refuse(Optional<String> why) {
     clusterFull = why;
     space.refusedByCluster(why);
-  }
-
-  /**
-   * Other acceptors cannot replace the disk of the leader: each new ballot needs its promise on
-   * disk, which in the classic mode means each instance.
-   */
-  private void leave(Configuration active) {
-    TreeSet<NodeId> others = new TreeSet<>(active.learners());
-    others.removeIf(id -> of(id) != DiskState.GOOD);
-    transferToOneOf(others, active);
-  }
-
-  /** Also if this node is only elected: without its disk it cannot end phase 1. */
-  private void transferToOneOf(Set<NodeId> others, Configuration active) {
-    if (election.leader().equals(Optional.of(context.self()))) {
-      others.stream().filter(id -> active.mayLead(id) && detector.hears(id))
-          .max(Comparator.comparing(id -> broadcast.progressOf(id)
-              .map(NodeProgress::decided).orElse(InstanceId.NONE)))
-          .ifPresent(successor -> {
-            context.log().info("passing the leadership to " + successor + ", because the disk of"
-                + " this node is " + (isFull() ? "almost full" : "slow"));
-            election.transferTo(successor);
-          });
-    }
   }
 }

@@ -30,7 +30,7 @@ public final class Notices {
   private final Map<NodeId, Heard> heard = new TreeMap<>();
   private Notice reported = new Notice(false, DiskState.GOOD, List.of());
 
-  private record Heard(Notice notice, long atNanos) {}
+  private record Heard(Notice notice, long atNanos, long diskSinceNanos) {}
 
   Notices(NodeContext context, Supplier<Notice> own, Supplier<Configuration> members) {
     this.context = context;
@@ -65,8 +65,17 @@ public final class Notices {
     context.effects().sendNow(from, own.get());
   }
 
+  /** A node that joins may only answer, so its regular notices need not leave. */
+  public void onReportOf(NodeId from) {
+    if (reported.disk() != DiskState.GOOD && members.get().member(context.self()).isEmpty()) {
+      context.effects().sendNow(from, reported);
+    }
+  }
+
   public void onNotice(NodeId from, Notice notice) {
-    heard.put(from, new Heard(notice, context.clock().nanos()));
+    long now = context.clock().nanos();
+    boolean lasts = notice.disk() != DiskState.GOOD && notice.disk() == disk(from);
+    heard.put(from, new Heard(notice, now, lasts ? heard.get(from).diskSinceNanos() : now));
   }
 
   private boolean isRecent(Heard report) {
@@ -89,6 +98,11 @@ public final class Notices {
   DiskState disk(NodeId id) {
     Heard report = heard.get(id);
     return report != null && isRecent(report) ? report.notice().disk() : DiskState.GOOD;
+  }
+
+  /** Since when that member has reported the trouble that {@link #disk} returns. */
+  long diskSince(NodeId id) {
+    return heard.get(id).diskSinceNanos();
   }
 
   boolean wasLastFull(NodeId id) {

@@ -7,10 +7,12 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.change.ActiveConfiguration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The other members as this node sees them.
@@ -42,8 +44,10 @@ public record Peers(
     Optional<String> whyStranger(NodeId id);
   }
 
+  /** {@code diskOfHost} is what a host knows of the machine of a member. */
   public static Peers of(ProtocolStack layers, FailureDetector detector, PeerNetwork network,
-      OwnSpace space, PassiveAcceptors passives, Questions node) {
+      OwnSpace space, PassiveAcceptors passives, Questions node,
+      Function<NodeId, MemberFacts.Disk> diskOfHost) {
     Notices notices = new Notices(
         layers.context(), node::notice, layers.configurations()::activeConfiguration);
     NodeContext context = layers.context();
@@ -56,7 +60,7 @@ public record Peers(
     AlarmRelay alarms =
         new AlarmRelay(context, detector, configurations, layers.election(), layers.register());
     MemberDisks disks = new MemberDisks(context, configurations, layers.quorums(),
-        layers.election(), layers.broadcast(), notices, detector, space);
+        layers.election(), notices, space, diskOfHost);
     AbsentProcesses absent =
         new AbsentProcesses(context.self(), configurations, layers.broadcast(), eras, detector);
     return new Peers(eras, notices, connected, detector, alarms, disks, absent, addresses);

@@ -4,7 +4,9 @@ import io.synod.api.model.Configuration;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Slot;
 import io.synod.node.store.InitialSettingsCheck;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.rules.Suspension;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,12 +22,23 @@ final class IgnoredKeys {
 
   /** Only at the start, because who changes the members knows that the file is behind. */
   void members(Configuration active) {
-    compare("synod.members", text(context.initialConfiguration()), text(active));
+    if (!namesNoCluster()) {
+      compare("synod.members", text(context.initialConfiguration()), text(active));
+    }
+  }
+
+  /** Such a file is right for every era. */
+  private boolean namesNoCluster() {
+    return !context.settings().get(ChangeSettings.BOOTSTRAP)
+        && context.initialConfiguration().ids().equals(List.of(context.self()));
   }
 
   /** Warns once for each decided value. */
   void quorumAndMode(Configuration active) {
     Configuration file = context.initialConfiguration();
+    if (namesNoCluster()) {
+      return;
+    }
     compare(Slot.QUORUM.key(), file.quorum(), active.quorum());
     if (file.mode().isPresent() && active.mode().isPresent()) {
       compare(Slot.CONSENSUS.key(), file.mode().get().label(), active.mode().get().label());

@@ -140,7 +140,6 @@ public final class SettingsAgreement {
 
   public void start() {
     if (own != null) {
-      own.machine().ifPresent(name -> stored.put(NodeSettings.MACHINE, name));
       if (stable) {
         formerLease.start(stored, own.readLease());
       }
@@ -148,6 +147,13 @@ public final class SettingsAgreement {
         ignored.members(configurations.activeConfiguration());
       }
       peers.start();
+    }
+  }
+
+  /** The state machine has taken the stored state, so it is one that can. */
+  public void restored() {
+    if (own != null) {
+      own.machine().ifPresent(name -> stored.put(NodeSettings.MACHINE, name));
     }
   }
 

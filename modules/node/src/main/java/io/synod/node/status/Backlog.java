@@ -5,7 +5,10 @@ import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import java.util.ArrayDeque;
+import io.synod.peers.fitness.LogHistory;
+import io.synod.peers.timing.Durations;
+import io.synod.replication.Replica;
+import io.synod.replication.machine.MachineCalls;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,25 +19,28 @@ import java.util.function.Predicate;
  * The leader is not the measure: a node that is behind can be elected. Loop thread only.
  */
 final class Backlog {
-  /** The number of reports that are kept, one for each second. */
-  private static final int HISTORY = 5;
+  /** A node keeps up if it has what the others had this long ago. */
+  private static final long LAG_NANOS = 4 * Durations.WATCH;
   private static final Comparator<NodeProgress> ORDER =
       Comparator.comparing(NodeProgress::active).thenComparing(NodeProgress::decided);
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
+  private final Replica replica;
   private final Predicate<NodeId> heard;
-  private final ArrayDeque<Report> reports = new ArrayDeque<>();
+  private final LogHistory<Report> reports;
 
   private record Report(NodeId of, NodeProgress progress) {}
 
   Backlog(NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
-      Predicate<NodeId> heard) {
+      Replica replica, Predicate<NodeId> heard) {
+    this.replica = replica;
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
     this.heard = heard;
+    this.reports = new LogHistory<>(context.clock(), LAG_NANOS);
   }
 
   /** Called every second. Reports from before an outage say nothing about what was missed in it. */
@@ -45,9 +51,6 @@ final class Backlog {
     } else {
       reports.add(best.get());
     }
-    if (reports.size() > HISTORY) {
-      reports.remove();
-    }
   }
 
   /** What this node lacks; empty if it keeps up. */
@@ -55,11 +58,24 @@ final class Backlog {
     if (!isSelf(leader) && broadcast.progressOf(leader).isEmpty()) {
       return Optional.of("this node has no report of the leader " + leader + " yet");
     }
-    return best(Optional.of(leader)).filter(now -> lacks(reports.isEmpty() ? now : reports.peek()))
+    return best(Optional.of(leader)).filter(now -> lacks(reports.ago(LAG_NANOS).orElse(now)))
         .map(now -> "this node catches up: it has " + broadcast.decided()
             + " log entries and era " + configurations.active() + ", " + now.of() + " has "
             + now.progress().decided() + " and era " + now.progress().active()
             + ". If this lasts, check its disk and network");
+  }
+
+  /** The same for a state machine that has not applied what this node has. */
+  Optional<String> machineBehind(Optional<NodeId> leader) {
+    MachineCalls calls = replica.machine().calls();
+    boolean lacksLog = !replica.waitsForSkip() && replica.applied().before(broadcast.decided())
+        && best(leader).map(now -> reports.ago(LAG_NANOS).orElse(now))
+            .filter(due -> replica.applied().before(due.progress().decided())).isPresent();
+    return lacksLog || calls.lagNanos() >= LAG_NANOS
+        ? Optional.of(calls.describeLag() + ": it has applied " + replica.applied() + " of "
+            + broadcast.decided() + " log entries. The node still votes. If this lasts, see the"
+            + " stack trace in its log, or submit less")
+        : Optional.empty();
   }
 
   private boolean lacks(Report due) {

@@ -75,11 +75,6 @@ public final class Diagnosis {
     return concerns;
   }
 
-  /** A host adds and removes this node, so the operator has nothing to do about that. */
-  public void runsInHost() {
-    vote.runsInHost();
-  }
-
   /** Logs new and lasting findings; called every second. */
   public void check() {
     causes.check();
@@ -218,8 +213,8 @@ public final class Diagnosis {
   private Optional<Finding> catchingUp() {
     Configuration active = members.active();
     return leader().filter(id -> !active.isAuxiliary(context.self()))
-        .flatMap(backlog::behind).map(text -> new Finding(Kind.BEHIND, text))
-        .or(vote::pending);
+        .flatMap(backlog::behind).or(() -> backlog.machineBehind(leader()))
+        .map(text -> new Finding(Kind.BEHIND, text)).or(vote::pending);
   }
 
   private Optional<Finding> leaderProblem() {

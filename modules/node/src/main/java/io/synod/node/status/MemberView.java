@@ -11,17 +11,28 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Role;
+import io.synod.api.node.Divergence;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.MemberText;
+import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
 import io.synod.node.peers.Notices;
 import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.store.StoreChecks;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.LogHistory;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.liveness.FailureDetector;
+import io.synod.peers.timing.Durations;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.machine.MachineReports;
+import io.synod.replication.verify.DivergenceChecks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +47,10 @@ import java.util.function.Predicate;
  * What this node knows about the members: which of them answer, which have a vote, and what to do
  * about the others. Loop thread only.
  */
-public final class MemberView {
+public final class MemberView implements MemberFacts.Source {
+  /** A member has caught up if it lags by less. Under load no report is quite up to date. */
+  private static final long LAG_NANOS = Durations.WATCH;
+
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
@@ -48,15 +62,20 @@ public final class MemberView {
   private final MemberDisks disks;
   private final Notices notices;
   private final SettingsAgreement settings;
+  private final DivergenceChecks checks;
+  private final MachineReports machines;
+  private final AbsentProcesses absent;
   private final PresentTolerance tolerance;
+  private final LogHistory<InstanceId> history;
 
-  MemberView(NodeContext context, ConfigurationSource configurations,
-      Function<Configuration, QuorumSystem> quorums, TotalOrderBroadcast broadcast, Peers peers,
-      StoreChecks store, SettingsAgreement settings) {
-    this.context = context;
-    this.configurations = configurations;
-    this.quorums = quorums;
-    this.broadcast = broadcast;
+  MemberView(ProtocolStack layers, Peers peers, StoreChecks store, SettingsAgreement settings,
+      DivergenceChecks checks, MachineReports machines) {
+    this.context = layers.context();
+    this.configurations = layers.configurations();
+    this.quorums = layers.quorums();
+    this.broadcast = layers.broadcast();
+    this.checks = checks;
+    this.machines = machines;
     this.eras = peers.eras();
     this.store = store;
     this.peers = peers.connected();
@@ -64,7 +83,48 @@ public final class MemberView {
     this.disks = peers.disks();
     this.notices = peers.notices();
     this.settings = settings;
-    this.tolerance = new PresentTolerance(settings.rules(), peers.absent());
+    this.tolerance = new PresentTolerance(settings.rules());
+    this.absent = peers.absent();
+    this.history = new LogHistory<>(context.clock(), LAG_NANOS + MemberStatus.SILENT.toNanos());
+  }
+
+  public void endOfTurn() {
+    history.add(broadcast.decided());
+  }
+
+  /** Called every second. Just after a start, this node has not heard anybody yet. */
+  public void check() {
+    if (detector.hasListened()) {
+      // A missing vote is no outage: outages bar a member from the vote that would end them.
+      active().members().forEach(member -> detector.records().checked(member.id(),
+          Fitness.forQuorum(factsOf(member.id()).given(member.role())).isEmpty()));
+    }
+  }
+
+  @Override
+  public MemberFacts factsOf(NodeId id) {
+    return facts(id, detector.isAlive(id) || isInReserve(id), Long.MAX_VALUE);
+  }
+
+  @Override
+  public MemberFacts factsSince(NodeId id, long nanosAgo) {
+    return facts(id, detector.isAlive(id) && detector.hasReportedSince(id, nanosAgo), nanosAgo);
+  }
+
+  private MemberFacts facts(NodeId id, boolean answers, long sinceNanos) {
+    Optional<Member> member = active().member(id);
+    boolean isSelf = id.equals(context.self());
+    boolean lacksVote = isSelf ? isWithoutVote() : member.filter(this::isWithoutVote).isPresent()
+        || Suspension.of(active(), id) && notices.withoutVote(id);
+    InstanceId due = history.ago(Math.min(sinceNanos, LAG_NANOS + detector.ageOfPosition(id)))
+        .orElse(broadcast.decided());
+    MemberFacts.Log log = absent.isLeftBehind(id) ? MemberFacts.Log.LEFT_BEHIND
+        : eras.decided(id).before(due) ? MemberFacts.Log.BEHIND : MemberFacts.Log.CAUGHT_UP;
+    boolean knowsEra = isSelf || broadcast.progressOf(id)
+        .filter(report -> report.active().compareTo(configurations.active()) >= 0).isPresent();
+    return new MemberFacts(member.map(Member::role).orElse(Role.LEARNER), answers, lacksVote,
+        disks.factOf(id), log, knowsEra, !isSelf && detector.keepsFailing(id),
+        checks.isOutvoted(id), machines.lags(id));
   }
 
   /** Whether this node is an acceptor or a proposer whose store may neither vote nor lead. */
@@ -81,6 +141,11 @@ public final class MemberView {
   /** A proposer that has lost its store could use a ballot twice. */
   private static boolean needsKnownStore(Member member) {
     return member.role().votes() || member.role().leads();
+  }
+
+  /** Whether this replica may be the only one with its state. */
+  boolean knowsDifference() {
+    return checks.divergence() != Divergence.NONE;
   }
 
   public Configuration active() {
@@ -201,6 +266,6 @@ public final class MemberView {
     List<MemberStatus> all = ids.stream().map(this::statusOf).toList();
     return new MembershipStatus(known.active(), active(), decided, pending, change, all,
         active().learners().contains(context.self())
-            ? Optional.of(tolerance.of(active(), pending, all)) : Optional.empty());
+            ? Optional.of(tolerance.of(active(), pending, all, this)) : Optional.empty());
   }
 }

@@ -30,20 +30,18 @@ final class OwnVote {
   private final StoreChecks store;
   private final MemberView members;
   private final Supplier<MemberGoal> goal;
-  private boolean hosted;
+  /** A host adds and removes this node, so the operator has nothing to do about that. */
+  private final boolean hosted;
 
   OwnVote(NodeContext context, ConfigurationSource configurations, LocalAcceptor acceptor,
-      StoreChecks store, MemberView members, Supplier<MemberGoal> goal) {
+      StoreChecks store, MemberView members, Supplier<MemberGoal> goal, boolean hosted) {
     this.context = context;
     this.configurations = configurations;
     this.acceptor = acceptor;
     this.store = store;
     this.members = members;
     this.goal = goal;
-  }
-
-  void runsInHost() {
-    hosted = true;
+    this.hosted = hosted;
   }
 
   /** The node may have the wrong data directory, which would explain all other problems. */
@@ -98,7 +96,7 @@ final class OwnVote {
     String isNew = "the store of " + self + " is new";
     return switch (why.reason()) {
       case BOOTSTRAP_FORBIDDEN ->
-          new Finding(Kind.NEW_CLUSTER, ChangeSettings.bootstrapForbidden(self));
+          new Finding(Kind.NEW_CLUSTER, ChangeSettings.bootstrapForbidden(self) + orAwaitsCall());
       case CLUSTER_EXISTS -> new Finding(Kind.NO_VOTE, isNew + ", but its cluster exists already,"
           + " with the members " + members.active().ids() + ". If a quorum has its data, run '"
           + replaceCommand() + "'; otherwise see 'Lost majority' in docs/repair.md. For a new"
@@ -122,6 +120,11 @@ final class OwnVote {
       case SECOND_CLUSTER ->
           new Finding(Kind.OTHER_CLUSTER, store.strangers().problem().orElseThrow());
     };
+  }
+
+  private String orAwaitsCall() {
+    return members.active().members().size() > 1 ? "" : ". For a running cluster, "
+        + context.self() + " is not a member yet, and waits for 'synod members add' or 'replace'";
   }
 
   private String replaceCommand() {
@@ -164,7 +167,8 @@ final class OwnVote {
     String members = "the members of era " + configurations.active() + " are "
         + active.ids();
     boolean voted = store.status().withoutVote().isEmpty() || store.isFirstStore()
-        || context.initialConfiguration().member(context.self()).isPresent();
+        || context.initialConfiguration().member(context.self()).isPresent()
+            && context.initialConfiguration().members().size() > 1;
     boolean isCandidate =
         goal.get().candidates().stream().anyMatch(seat -> seat.id().equals(context.self()));
     // A node outside may not know the goal, which is in the log.
@@ -173,6 +177,7 @@ final class OwnVote {
         : "'synod members want'";
     String advice = hosted ? "Its host deletes it when the move is complete"
         : isCandidate ? "The leader adds it again if the goal still needs it"
+        : this.members.knowsDifference() ? "Keep its data, which differs from that of a member"
         : "Switch it off, or make it a member again with " + command;
     String awaited = hosted || isCandidate ? "the leader to add it" : command;
     return voted ? new Finding(Kind.REMOVED, self + " is no longer a member of the cluster: "

@@ -4,9 +4,9 @@ import io.synod.api.membership.ChangePlan.FaultTolerance;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.node.peers.AbsentProcesses;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.reconfig.rules.ConfigurationRules;
-import io.synod.reconfig.rules.Tolerance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** The further failures that the cluster survives, as this node sees it. Loop thread only. */
 final class PresentTolerance {
   private final ConfigurationRules rules;
-  private final AbsentProcesses absent;
   /** The search tries many sets, so it is repeated only when the situation has changed. */
   private Situation searched;
   private FaultTolerance found;
@@ -23,16 +22,15 @@ final class PresentTolerance {
   private record Situation(
       List<Configuration> eras, List<NodeId> available, List<NodeId> confirming) {}
 
-  PresentTolerance(ConfigurationRules rules, AbsentProcesses absent) {
-    this.absent = absent;
+  PresentTolerance(ConfigurationRules rules) {
     this.rules = rules;
   }
 
-  FaultTolerance of(
-      Configuration active, Optional<Configuration> pending, List<MemberStatus> members) {
+  FaultTolerance of(Configuration active, Optional<Configuration> pending,
+      List<MemberStatus> members, MemberFacts.Source facts) {
     Situation now = new Situation(Stream.concat(Stream.of(active), pending.stream()).toList(),
-        members.stream().filter(member -> Tolerance.isAvailable(active, member))
-            .map(MemberStatus::id).filter(id -> !absent.isLeftBehind(id)).toList(),
+        members.stream().map(MemberStatus::id)
+            .filter(id -> Fitness.forQuorum(facts.factsOf(id)).isEmpty()).toList(),
         members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList());
     if (!now.equals(searched)) {
       searched = now;

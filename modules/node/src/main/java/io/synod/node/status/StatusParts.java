@@ -6,6 +6,7 @@ import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.store.StoreChecks;
 import io.synod.replication.Replica;
+import io.synod.replication.verify.DivergenceChecks;
 
 /** Puts together what a node says about itself and its members. Loop thread only. */
 public final class StatusParts {
@@ -13,17 +14,17 @@ public final class StatusParts {
   private final Diagnosis diagnosis;
   private final MasterWatch master;
 
-  public StatusParts(ProtocolStack layers, Replica replica, StoreChecks store, Peers peers,
-      SettingsAgreement settings, PassiveAcceptors passives) {
-    this.members = new MemberView(layers.context(), layers.configurations(), layers.quorums(),
-        layers.broadcast(), peers, store, settings);
+  public StatusParts(ProtocolStack layers, Replica replica, DivergenceChecks checks,
+      StoreChecks store, Peers peers, SettingsAgreement settings, PassiveAcceptors passives,
+      boolean isInHost) {
+    this.members = new MemberView(layers, peers, store, settings, checks, replica.reports());
     StallCauses stallCauses =
         new StallCauses(layers, members, peers.detector(), replica::applied, passives);
     Diagnosis.Sources sources = new Diagnosis.Sources(
         new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members,
-            () -> replica.goal().stored().goal()),
+            () -> replica.goal().stored(), isInHost),
         peers.disks(), stallCauses, new Backlog(layers.context(), layers.configurations(),
-            layers.broadcast(), peers.detector()::hears),
+            layers.broadcast(), replica, peers.detector()::hears),
         new Risks(members, () -> !layers.configurations().decidedByLog()));
     this.diagnosis = new Diagnosis(layers.context(), layers.election(), layers.broadcast(), replica,
         peers.detector(), members, sources);

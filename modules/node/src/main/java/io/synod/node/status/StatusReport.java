@@ -6,6 +6,8 @@ import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.MachineBacklog;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -14,13 +16,19 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
+import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
+import io.synod.replication.machine.MachineCalls;
+import io.synod.replication.machine.MachineReports;
 import io.synod.replication.verify.DivergenceChecks;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -36,13 +44,14 @@ public final class StatusReport {
   private final DivergenceChecks comparisons;
   private final SnapshotPolicy policy;
   private final Diagnosis diagnosis;
+  private final MemberView view;
   private final StoreChecks store;
   private final LongSupplier epoch;
   private Optional<String> ofApplication = Optional.empty();
 
   /** {@code epoch} counts the starts of the node. */
   public StatusReport(ProtocolStack layers, Replica machine, DivergenceChecks comparisons,
-      SnapshotPolicy policy, Diagnosis diagnosis, StoreChecks store, LongSupplier epoch) {
+      SnapshotPolicy policy, StatusParts health, StoreChecks store, LongSupplier epoch) {
     this.comparisons = comparisons;
     this.store = store;
     this.epoch = epoch;
@@ -54,7 +63,8 @@ public final class StatusReport {
     this.snapshots = layers.snapshots();
     this.machine = machine;
     this.policy = policy;
-    this.diagnosis = diagnosis;
+    this.diagnosis = health.diagnosis();
+    this.view = health.members();
     diagnosis.concerns().warning(() -> ofApplication, "no listener warns any more", 0);
   }
 
@@ -105,7 +115,12 @@ public final class StatusReport {
 
   /** As {@link NodeStatus#commands}, without the cost of a status. */
   public long commands() {
-    return machine.commands();
+    return machine.machine().state().commands();
+  }
+
+  /** Whether {@link NodeStatus#backlog} is long enough to delay callers. */
+  public boolean isMachineBehind() {
+    return machine.machine().calls().lagNanos() >= MachineReports.NOTABLE_NANOS;
   }
 
   /** The same for {@link NodeStatus#pendingCommands}. */
@@ -120,18 +135,26 @@ public final class StatusReport {
         context.self(), context.incarnation(), epoch.getAsLong(), election.leader(),
         broadcast.leading(), votes(), acceptor.promised(), configurations.active(),
         configurations.activeConfiguration(), broadcast.decided(),
-        machine.applied(), machine.commands(), broadcast.firstIndex(),
+        machine.applied(), commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
         machine.waiting(), problem.map(Problem::text), problem.filter(Problem::isLocal).isPresent(),
         Stream.of(diagnosis.warning(), policy.lastFailure()).flatMap(Optional::stream)
             .reduce((one, next) -> one + ". " + next),
-        machine.format(), cluster(), comparisons.divergence());
+        machine.format(), cluster(), comparisons.divergence(), backlog());
+  }
+
+  private MachineBacklog backlog() {
+    MachineCalls calls = machine.machine().calls();
+    return new MachineBacklog(
+        Duration.ofNanos(calls.lagNanos()), calls.logBytes(), calls.running());
   }
 
   /** The data for a plan of a change. */
   public PlanInput planInput(MembershipStatus members) {
+    Map<NodeId, MemberFacts> facts = new TreeMap<>();
+    members.memberStatuses().forEach(member -> facts.put(member.id(), view.factsOf(member.id())));
     return new PlanInput(
-        members, broadcast.decided(), broadcast.firstIndex(),
+        members, facts, broadcast.decided(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE),
         snapshot().map(SnapshotInfo::length).orElse(0L), policy.bytes(),
         machine.format());

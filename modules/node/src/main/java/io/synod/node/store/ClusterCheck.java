@@ -141,6 +141,9 @@ public final class ClusterCheck {
    * labeled messages that are ahead of the announcement.
    */
   public void endOfTurn() {
+    if (!own.isKnown()) {
+      recognition.remember();
+    }
     ClusterId decided = inLog.get();
     if (own.contradicts(decided)) {
       throw StoreRefusedException.otherCluster(context.self(), own, decided);

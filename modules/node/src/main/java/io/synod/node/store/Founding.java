@@ -49,7 +49,8 @@ final class Founding {
   void exists(NodeId node, Era era, InstanceId decided) {
     boolean hasLog = !decided.equals(InstanceId.NONE);
     if (!era.equals(Era.ZERO)
-        || hasLog && !context.initialConfiguration().acceptors().contains(node)) {
+        || hasLog && !context.initialConfiguration().acceptors().contains(node)
+        || hasLog && isForbidden() && context.initialConfiguration().members().size() == 1) {
       reach(Stage.LATER_MEMBERS);
     } else if (hasLog) {
       reach(Stage.INITIAL_MEMBERS);

@@ -22,7 +22,9 @@ import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
 import io.synod.peers.retransmission.Retransmission;
+import io.synod.reconfig.rules.Suspension;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,22 @@ final class NewStoreCheck {
     earlier = earlier.or(() -> configuration.member(context.self()).map(Member::incarnation)
         .filter(named -> !remembered && !named.equals(Incarnation.FIRST_STORE)
             && !named.equals(context.incarnation())));
+    if (!configuration.sameQuorums(context.initialConfiguration())) {
+      founding.laterMemberExists();
+    }
+    giveUpIfNeedless();
+  }
+
+  /** Whether that era has no use for a first store of this node: it names this one, or none. */
+  boolean isNeedlessIn(Configuration era) {
+    return !Suspension.countsOn(era, context.self()) || remembered && era.member(context.self())
+        .filter(self -> self.incarnation().equals(context.incarnation())).isPresent();
+  }
+
+  private void giveUpIfNeedless() {
+    if (isWaiting() && isNeedlessIn(active.get())) {
+      refuse(context.self(), UNKNOWN_STORE);
+    }
   }
 
   CheckResult result() {
@@ -185,6 +203,7 @@ final class NewStoreCheck {
       founding.start();
       state = State.ASKING;
       introduce(initialQuorums.acceptors());
+      giveUpIfNeedless();
       proceed();
     }
   }
@@ -196,8 +215,11 @@ final class NewStoreCheck {
    */
   void clusterExists(NodeId node, Era era, InstanceId decided, Optional<Member> own) {
     founding.exists(node, era, decided);
-    if (isWaiting() && cannotBeFirst() && own.filter(member -> member.role() != Role.LEARNER
-        && !member.incarnation().equals(context.incarnation())).isPresent()) {
+    // A file that names only this node says nothing about the era 0 of a caller.
+    boolean isShown = !era.equals(Era.ZERO) || active.get().members().size() > 1;
+    if (isShown && isWaiting() && cannotBeFirst()
+        && own.filter(member -> member.role() != Role.LEARNER
+            && !member.incarnation().equals(context.incarnation())).isPresent()) {
       refuse(context.self(), UNKNOWN_STORE);
       replaceIfKnown();
     }
@@ -207,7 +229,8 @@ final class NewStoreCheck {
   private boolean cannotBeFirst() {
     Set<NodeId> others = new TreeSet<>(initialQuorums.acceptors());
     others.remove(context.self());
-    return founding.isTooLate() && seenStores.isEmpty() && !initialQuorums.isWriteQuorum(others);
+    return founding.isTooLate() && !initialQuorums.isWriteQuorum(others)
+        && Collections.disjoint(seenStores.keySet(), context.initialConfiguration().ids());
   }
 
   /** A node that is no initial acceptor has data of the cluster. */
@@ -289,7 +312,9 @@ final class NewStoreCheck {
 
   /** Records the first store of that peer, and tells it which one that is. */
   void meet(NodeId from, AnnounceStore announceStore) {
-    if (hasForgotten(from)) { // perhaps only since the announcement has begun to wait
+    if (remembered && isProcess(from) && !Suspension.countsOn(active.get(), from)) {
+      return; // a removed founder may return empty, and learns from the era that it need not ask
+    } else if (hasForgotten(from)) { // perhaps only since the announcement has begun to wait
       context.effects().sendNow(from, new KnownStore(announceStore.incarnation(), UNKNOWN_STORE));
       return;
     } else if (!matters(from)) {

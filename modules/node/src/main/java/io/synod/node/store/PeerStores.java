@@ -53,6 +53,13 @@ final class PeerStores {
     return marks.containsKey(node) && marks.get(node).containsKey(store);
   }
 
+  /** From now on this node {@link #knows} that store, which it has not done before. */
+  void met(NodeId node, Incarnation store) {
+    put(node, store, StoreMark.NONE);
+    effects.persist(new PeerStore(node, store, StoreMark.NONE));
+    effects.afterSync(() -> {}); // an idle auxiliary would not force it
+  }
+
   private void put(NodeId node, Incarnation store, StoreMark mark) {
     Map<Incarnation, StoreMark> stores = marks.computeIfAbsent(node, n -> new LinkedHashMap<>());
     if (stores.put(store, mark) == null && stores.size() > MAX_PER_NODE) {

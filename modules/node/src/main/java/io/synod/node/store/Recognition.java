@@ -99,6 +99,16 @@ final class Recognition {
     return proven || recognized.containsKey(from) || joins && !(message instanceof RecordStart);
   }
 
+  /** After a restart, an auxiliary has no log by which it could recognize its peers again. */
+  void remember() {
+    recognized.forEach((peer, store) -> {
+      if (store.isStore() && !stores.knows(peer, store) && !isEmpty()
+          && !namedStores().contains(store)) {
+        stores.met(peer, store);
+      }
+    });
+  }
+
   private static boolean mayFillStore(Message message) {
     return message instanceof ConfigurationActive || message instanceof KnownStore
         || message instanceof StartBallot || message instanceof Decisions

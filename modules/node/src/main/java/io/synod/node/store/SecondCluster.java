@@ -47,7 +47,7 @@ final class SecondCluster {
   boolean isShownBy(Message message) {
     return isAloneIn(configurations.activeConfiguration()) && (hasJustArrived()
         || message instanceof ReconfigMessage.ConfigurationActive theirs
-            && mayBeEmptiedFounderOf(theirs.configuration()));
+            && !theirs.era().equals(Era.ZERO) && mayBeEmptiedFounderOf(theirs.configuration()));
   }
 
   private boolean isAloneIn(Configuration configuration) {

@@ -49,16 +49,22 @@ public final class StoreChecks {
   private final RestartCheck restart;
   private final LostStoreNotifier losses;
   private final Strangers strangers;
+  private final Recognition recognition;
   private final ClusterCheck cluster;
+  private final Runnable changed;
   /** An era has named this very store, for a vote or for the right to lead. */
   private boolean named;
-  private boolean hasMasterIfNeeded = true;
-  private boolean standsAside;
 
-  /** {@code equalAtFounders} has further settings that the first members must share, by key. */
+  /**
+   * Nothing happens before {@link #start}.
+   *
+   * @param equalAtFounders further settings that the first members must share, by key
+   * @param changed runs when the {@link #status} or the members may have changed
+   */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
       PassiveAcceptors passives, SortedMap<String, String> equalAtFounders,
-      PeerNetwork network) {
+      PeerNetwork network, Runnable changed) {
+    this.changed = changed;
     this.layers = layers;
     this.context = layers.context();
     this.replica = replica;
@@ -80,7 +86,7 @@ public final class StoreChecks {
     // A copy of a running node must not go on alone, or record its start at a witness.
     this.restart = new RestartCheck(context, contents, starts, stores, logs, passives,
         peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), results);
-    Recognition recognition = new Recognition(context, contents, log, stores, newStore);
+    this.recognition = new Recognition(context, contents, log, stores, newStore);
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
@@ -229,10 +235,10 @@ public final class StoreChecks {
     } else if (event instanceof StoreEvent.Replaced) {
       losses.firstStoreLost();
     } else if (event instanceof StoreEvent.ResultChanged) {
-      tellElection();
+      changed.run();
     } else if (event instanceof StoreEvent.ConflictChanged) {
       replica.refuse(strangers.problem());
-      tellElection();
+      changed.run();
     } else if (event instanceof StoreEvent.OldCopyFound e) {
       throw StoreRefusedException.oldCopy(
           context.self(), e.peer(), context.incarnation(), place());
@@ -241,23 +247,27 @@ public final class StoreChecks {
     }
   }
 
-  private void tellElection() {
-    layers.election().eligible(
-        status() instanceof StoreStatus.Voting && hasMasterIfNeeded && !standsAside);
-  }
-
-  /** While this is set, the store votes as before, but its node is no candidate. */
-  public void standAside(boolean aside) {
-    standsAside = aside;
-    tellElection();
-  }
-
   private void admitted() {
     first.admitted();
     layers.acceptor().confirmFirstStore(true);
     newStore.pass();
-    tellElection();
+    changed.run();
     serve();
+  }
+
+  /**
+   * Whether the era 0 of a peer replaces that of the file. Those who both name this node, among
+   * others, must compare their lists instead.
+   */
+  public boolean takesFounders(Configuration founders) {
+    Configuration file = context.initialConfiguration();
+    return isEmpty() && (founders.member(context.self()).isEmpty()
+        || file.member(context.self()).isEmpty() || file.members().size() == 1);
+  }
+
+  /** Whether the store has nothing of any cluster. */
+  public boolean isEmpty() {
+    return recognition.isEmpty();
   }
 
   /** These are the members now. */
@@ -266,10 +276,7 @@ public final class StoreChecks {
     newStore.clusterExists(context.self(), layers.configurations().active(),
         layers.broadcast().decided(), configuration.member(context.self()));
     layers.election().members(configuration);
-    if (hasMasterIfNeeded != layers.configurations().allowsLeading()) {
-      hasMasterIfNeeded = !hasMasterIfNeeded;
-      tellElection();
-    }
+    changed.run();
     QuorumSystem quorums = layers.quorums().apply(configuration);
     logs.members(configuration, quorums);
     restart.members(configuration, quorums);
@@ -291,7 +298,7 @@ public final class StoreChecks {
   /** A configuration names this store. */
   public void onNamed() {
     named = true;
-    tellElection();
+    changed.run();
     serve();
   }
 
@@ -310,9 +317,11 @@ public final class StoreChecks {
   }
 
   private void refused(NodeId peer, Incarnation known) {
-    if (layers.acceptor().isVoter()
-        || isNamedWithoutPhase1c(layers.configurations().activeConfiguration())) {
-      return; // an era names the new store
+    Configuration active = layers.configurations().activeConfiguration();
+    if (layers.acceptor().isVoter() || isNamedWithoutPhase1c(active)
+        || newStore.isNeedlessIn(active)) {
+      serve();
+      return;
     }
     boolean deliberate = context.settings().get(ReplicationSettings.NEW_INCARNATION);
     if (layers.durable() && !deliberate) {

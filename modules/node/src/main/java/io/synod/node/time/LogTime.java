@@ -16,6 +16,7 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
+import io.synod.replication.apply.MachineSide;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -59,8 +60,8 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
    * @param deliveredMillis the log time of the last delivered entry
    * @param hasLostStore whether a member has started with a new store
    */
-  public LogTime(
-      ProtocolStack layers, LongSupplier deliveredMillis, Predicate<Member> hasLostStore) {
+  public LogTime(ProtocolStack layers, MachineSide machine, LongSupplier deliveredMillis,
+      Predicate<Member> hasLostStore) {
     this.context = layers.context();
     this.acceptor = layers.acceptor();
     this.consensus = layers.consensus();
@@ -73,8 +74,8 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
         layers.election(), layers.broadcast());
     this.afterRestart = new TimeAfterRestart(context, replicas, clock, offset, peers, hasLostStore);
     this.comparison = new ClockComparison(context, replicas, clock, peers);
-    this.deadlines = new MachineDeadlines(layers.context(), layers.broadcast(), layers.machine(),
-        clock, deliveredMillis);
+    this.deadlines = new MachineDeadlines(layers.context(), layers.broadcast(), machine, clock,
+        deliveredMillis);
   }
 
   public void recover(DurableRecord record) {
@@ -193,6 +194,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
       readNewestEntry(now);
     }
     offset.endOfTurn(now);
+    deadlines.ask();
     if (clock.running()) {
       furthestMillis = Math.max(furthestMillis, clock.read(now) - now / MILLI);
     }
@@ -224,9 +226,9 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     return broadcast.leading() && consensus.inFlight() == 0 && !awaitsDelivery();
   }
 
-  /** Whether this node need not ask its peers for the time any more. */
+  /** Whether this node awaits neither the time of its peers nor its machine's next deadline. */
   public boolean isKnown() {
-    return clock.running() && !learnsWithoutTime();
+    return clock.running() && !learnsWithoutTime() && !deadlines.isAsking();
   }
 
   /** If such a replica had to lead alone, it could only trust its wall clock. */

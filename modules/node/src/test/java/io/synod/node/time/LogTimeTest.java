@@ -21,7 +21,10 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.ClockOffset;
+import io.synod.node.NodeCore;
 import io.synod.node.RealLayers;
+import io.synod.node.Surroundings;
+import io.synod.replication.Replica;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -29,6 +32,8 @@ import io.synod.testkit.fake.ListMachine;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,11 +53,19 @@ class LogTimeTest {
 
   private LogTime of(Configuration members) {
     NodeContext context = harness.context(members, Settings.DEFAULTS);
-    LogTime created = new LogTime(
+    LogTime created = timeOf(
         RealLayers.layers(context, true, new ListMachine(), new FakeSnapshots()), () -> applied,
         member -> lostStores.contains(member.id()));
     created.recover(new DurableRecord.ClockOffset(0));
     return created;
+  }
+
+  private static LogTime timeOf(
+      ProtocolStack layers, LongSupplier deliveredMillis, Predicate<Member> hasLostStore) {
+    NodeCore core = new NodeCore(RealLayers.layers(new LayerHarness().context(Settings.DEFAULTS),
+        true, layers.machine(), new FakeSnapshots()), Surroundings.none());
+    return new LogTime(
+        layers, ((Replica) core.machine()).machine(), deliveredMillis, hasLostStore);
   }
 
   /** As if this node led. */
@@ -65,7 +78,7 @@ class LogTimeTest {
   private LogTime with(FakeBroadcast broadcast) {
     ProtocolStack layers = RealLayers.layers(
         harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
-    return new LogTime(
+    return timeOf(
         new ProtocolStack(
             layers.context(), true, true, layers.quorums(), layers.configurations(),
             layers.acceptor(), layers.register(), layers.consensus(), layers.election(), broadcast,
@@ -228,7 +241,7 @@ class LogTimeTest {
   void aWriterThatHasLeftTwoErasAgoCountsAsAbsent() {
     ProtocolStack layers = RealLayers.layers(
         harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
-    time = new LogTime(layers, () -> applied, member -> false);
+    time = timeOf(layers, () -> applied, member -> false);
     leads();
     applied++;
     layers.configurations().activate(new Era(1), LayerHarness.members("n1"));
@@ -281,7 +294,7 @@ class LogTimeTest {
     ProtocolStack layers =
         RealLayers.layers(context, true, new ListMachine(), new FakeSnapshots());
     layers.configurations().activate(new Era(1), LayerHarness.THREE);
-    time = new LogTime(layers, () -> applied, member -> false);
+    time = timeOf(layers, () -> applied, member -> false);
     leads();
     assertThat(harness.takeSent()).extracting(LayerHarness.Sent::to).contains(former);
     reply(N2, now(), UNCERTAIN, now());
@@ -359,7 +372,7 @@ class LogTimeTest {
         return true;
       }
     };
-    time = new LogTime(new ProtocolStack(real.context(), true, true, real.quorums(),
+    time = timeOf(new ProtocolStack(real.context(), true, true, real.quorums(),
         real.configurations(), real.acceptor(), real.register(), own, real.election(),
         real.broadcast(), real.machine(), real.snapshots()), () -> applied, member -> false);
     time.recover(new DurableRecord.ClockOffset(0));

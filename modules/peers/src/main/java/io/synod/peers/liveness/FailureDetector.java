@@ -31,7 +31,6 @@ import java.util.function.Function;
  *   <li>If writes wait for it, it fails as soon as it has been suspected for 100 ms and no follower
  *       hears it.
  *   <li>That shortcut applies only if it {@link #isDown} or {@link #wasSteady}.
- *   <li>In a host, it also fails while its disk is full or slow, unless the own one is too.
  * </ol>
  */
 public final class FailureDetector {
@@ -74,7 +73,7 @@ public final class FailureDetector {
   private final Function<NodeId, OptionalLong> sinceReport;
 
   /** Why a member is to be suspended. */
-  public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE, SICK }
+  public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE }
 
   /**
    * The one detector of that node. It asks the broadcast for the age of reports, because a plugin
@@ -106,7 +105,12 @@ public final class FailureDetector {
 
   /** Whether it is not heard, although this node has run for long enough to hear it. */
   public boolean isSilent(NodeId peer) {
-    return !hears(peer) && records.uptime() >= SILENT_NANOS;
+    return !hears(peer) && hasListened();
+  }
+
+  /** Whether this node has run for long enough to hear all that run. */
+  public boolean hasListened() {
+    return records.uptime() >= SILENT_NANOS;
   }
 
   /** Whether its heartbeats arrive right now. One may be lost, and the next one late. */
@@ -201,6 +205,11 @@ public final class FailureDetector {
     return age == Moment.NEVER ? Optional.empty() : Optional.of(Duration.ofNanos(age));
   }
 
+  /** How old the position in its last report may be. A host vouches for older reports, too. */
+  public long ageOfPosition(NodeId peer) {
+    return Math.min(records.about(peer).report().age(), SILENT_NANOS);
+  }
+
   private long reportAge(NodeId peer) {
     if (peer.equals(self)) {
       return 0;
@@ -229,16 +238,9 @@ public final class FailureDetector {
     } else if (attendance.away().hasLasted(timeout)) {
       return Optional.of(
           reportAge(member) <= timeout ? Failure.STORE_WITHOUT_VOTE : Failure.SILENT);
-    } else if (isSicker(member)) {
-      return Optional.of(Failure.SICK);
     }
     return attendance.mute().hasLasted(MUTE_TIMEOUTS * timeout)
         ? Optional.of(Failure.DOES_NOT_VOTE) : Optional.empty();
-  }
-
-  /** If the own disk is as bad, a suspension would only cost a replica. */
-  private boolean isSicker(NodeId member) {
-    return records.hasSickDisk(member) && !records.hasSickDisk(self);
   }
 
   /** A change of members costs more than an election, so the alarm must last a moment. */
@@ -266,6 +268,21 @@ public final class FailureDetector {
   /** Whether it is suspended again and again. */
   public boolean flaps(NodeId member) {
     return records.about(member).lapses().recentSuspensions() >= FLAPS;
+  }
+
+  /** For how much longer it has been away than back, if it was away a moment ago; otherwise 0. */
+  public long downtime(NodeId member) {
+    return recentOutages(member).map(PeerFacts.Outages::nanos).orElse(0L);
+  }
+
+  /** Whether it has failed again and again, and has not lasted since. */
+  public boolean keepsFailing(NodeId member) {
+    return recentOutages(member).filter(outages -> outages.count() > FLAPS).isPresent();
+  }
+
+  private Optional<PeerFacts.Outages> recentOutages(NodeId member) {
+    Moment.With<PeerFacts.Outages> outages = records.about(member).lapses().outages();
+    return outages.age() < PROBATION_NANOS ? outages.value() : Optional.empty();
   }
 
   /** Whether it has failed too recently to get a place under a goal with that time-out. */
@@ -299,7 +316,7 @@ public final class FailureDetector {
   public boolean isBack(NodeId member, long timeout) {
     PeerFacts.Attendance attendance = records.about(member).attendance();
     return attendance.called().hasHappened() && isFresh(member) && !seemsFailed(member)
-        && !isSicker(member) && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
+        && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
   }
 
   /**

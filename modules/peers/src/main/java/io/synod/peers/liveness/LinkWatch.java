@@ -28,6 +28,8 @@ import java.util.function.Function;
 public final class LinkWatch implements Links {
   /** A smaller message leaves a link of 250 kB/s before a transport reports its first part. */
   public static final long LARGE_BYTES = 4 << 10;
+  /** The answer to a larger one may take seconds after its last part, and a copy would, too. */
+  private static final long HUGE_BYTES = 8 << 20;
   /** A link stays busy for this time after its last sign, because TCP pauses after a loss. */
   private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
   /** The first sign of a large message takes a round trip, which may be this long. */
@@ -102,6 +104,9 @@ public final class LinkWatch implements Links {
         || message instanceof FetchDecisions || message instanceof FetchSnapshotChunk;
     if (isLarge && context != null) {
       link(to).sentLarge().mark();
+      if (message.payloadBytes() > HUGE_BYTES) {
+        link(to).sentHuge().mark();
+      }
     }
   }
 
@@ -137,7 +142,8 @@ public final class LinkWatch implements Links {
       return false;
     }
     Link link = link(peer);
-    if (!isBusy(link) && !isSending(peer)) {
+    boolean digests = link.sentHuge().age() < link.echoed().age() && detector.hears(peer);
+    if (!isBusy(link) && !isSending(peer) && !digests) {
       return link.sentLarge().isFrom(sentNanos) && now() - sentNanos < NEAR_SIGN_NANOS;
     }
     probe(peer, link);

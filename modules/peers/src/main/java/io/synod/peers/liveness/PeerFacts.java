@@ -58,21 +58,29 @@ record PeerFacts(
    *
    * @param suspended its last suspension, with the number of those in a row
    * @param failed when it last counted as failed, or a step for it was refused
+   * @param outages the last check that it has not passed; every node makes these
+   * @param isOut whether that was also the last check
    */
-  record Lapses(Moment.With<Integer> suspended, Moment failed) {
+  record Lapses(Moment.With<Integer> suspended, Moment failed, Moment.With<Outages> outages,
+      Spell isOut) {
     int recentSuspensions() {
       return suspended.age() < FailureDetector.FLAP_NANOS ? suspended.value().orElseThrow() : 0;
     }
   }
+
+  /** Failures in a row: their number, and for how much longer it was away than back. */
+  record Outages(int count, long nanos) {}
 
   /**
    * The large messages on the link, for {@link LinkWatch}.
    *
    * @param arriving a part of a message of the peer has arrived
    * @param receiving the peer has confirmed a part of a message of this node
+   * @param sentHuge a message that may keep the peer or its disk busy for seconds
    * @param echoed when the last probe was sent that has its echo
    */
-  record Link(Moment arriving, Moment receiving, Moment sentLarge, Moment probed, Moment echoed) {}
+  record Link(Moment arriving, Moment receiving, Moment sentLarge, Moment sentHuge, Moment probed,
+      Moment echoed) {}
 
   /** Whatever counts towards a suspension is measured in the time in which this node has run. */
   static PeerFacts none(LongSupplier real, LongSupplier running) {
@@ -83,8 +91,9 @@ record PeerFacts(
             new Moment(real), new Moment(real)),
         new Attendance(new Moment(running), new Spell(running), new Spell(running),
             new Spell(running), new Moment(running)),
-        new Lapses(new Moment.With<>(real), new Moment(real)),
+        new Lapses(
+            new Moment.With<>(real), new Moment(real), new Moment.With<>(real), new Spell(real)),
         new Link(new Moment(real), new Moment(real), new Moment(real), new Moment(real),
-            new Moment(real)));
+            new Moment(real), new Moment(real)));
   }
 }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -31,8 +30,6 @@ public final class PeerRecords {
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
   private boolean isInHost;
-  private Predicate<NodeId> sickDisk = member -> false;
-  private LongSupplier covered = () -> 0;
   /** The time in which this node has run, as of {@link #countedAt}. */
   private long runningNanos;
   private long countedAt;
@@ -82,25 +79,6 @@ public final class PeerRecords {
 
   public boolean isVouchedFor(NodeId peer) {
     return vouched.test(peer);
-  }
-
-  /** A host also knows whose disks would hold up the writes. */
-  public void sickDisksFrom(Predicate<NodeId> host) {
-    sickDisk = host;
-  }
-
-  boolean hasSickDisk(NodeId member) {
-    return sickDisk.test(member);
-  }
-
-  /** Sets what says for how long something has sent heartbeats in place of this node's loop. */
-  public void coveredBy(LongSupplier standIn) {
-    covered = standIn;
-  }
-
-  /** The sum of this node's pauses in which its peers have still heard it. */
-  public long coveredNanos() {
-    return covered.getAsLong();
   }
 
   /** Any message of that peer has arrived. */
@@ -228,6 +206,30 @@ public final class PeerRecords {
   public void suspended(NodeId member) {
     PeerFacts.Lapses lapses = about(member).lapses();
     lapses.suspended().mark(lapses.recentSuspensions() + 1);
+  }
+
+  /**
+   * Called every second. A return that is shorter than the probation counts as downtime. A longer
+   * one pays downtime back, and after a minute all of it is forgotten.
+   */
+  public void checked(NodeId member, boolean counts) {
+    PeerFacts facts = about(member);
+    boolean restarted = facts.alarms().started().age() < Durations.WATCH;
+    boolean isNew = restarted || !facts.lapses().isOut().holds();
+    facts.lapses().isOut().observe(
+        !counts || restarted || facts.alarms().refused().hasHappened(), 0);
+    if (!facts.lapses().isOut().holds()) {
+      return;
+    }
+    Moment.With<PeerFacts.Outages> outages = facts.lapses().outages();
+    long gap = outages.age();
+    outages.mark(outages.value()
+        .filter(last -> gap < FailureDetector.PROBATION_NANOS
+            || gap < Math.min(last.nanos(), FailureDetector.FLAP_NANOS))
+        .map(last -> new PeerFacts.Outages(
+            last.count() + (isNew ? 1 : 0),
+            last.nanos() + (gap < FailureDetector.PROBATION_NANOS ? gap : -gap)))
+        .orElse(new PeerFacts.Outages(1, 0)));
   }
 
   /** That node cannot fill a place of the goal now. */

@@ -181,7 +181,7 @@ final class AcceptorProgress {
    * catch-up, and says so once. If that message is lost, only a later 2a gets another answer.
    */
   boolean isLeftBehind(InstanceId firstHeld) {
-    return stored && sent.next().before(firstHeld);
+    return stored && firstHeld.minus(sent) > 1;
   }
 
   /**

@@ -9,17 +9,18 @@ import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.ComparedOutcomes;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.StateMachine;
-import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
 import io.synod.replication.log.NumberedGoal;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
+import io.synod.replication.session.TooLarge;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.NavigableSet;
@@ -31,10 +32,10 @@ import java.util.function.LongConsumer;
 
 /**
  * Applies decided values to the state machine, and keeps the rest of the replicated state:
- * sessions, limits, the goal and the log format. All of this depends on the log alone. {@code
- * Replica} calls it, and the results go on to {@code WaitingCallers}.
+ * sessions, limits, the goal and the log format. All of this depends on the log alone. It runs on
+ * the machine's thread, for {@link MachineSide}.
  */
-public final class Applier implements StateMachine.Context {
+public final class Applier implements StateMachine.Context, ComparedOutcomes {
   private static final int MAX_REASON = 1_000;
   private static final byte[] EMPTY = {};
 
@@ -43,14 +44,15 @@ public final class Applier implements StateMachine.Context {
   private final Callers callers;
   private final OriginCheck origin;
   private final OldEntries old;
+  private final BooleanSupplier diskIsFull;
   private final StoredGoal goal = new StoredGoal();
   private final Batch.Visitor visitor = this::apply;
   private InstanceId applied = InstanceId.NONE;
   private InstanceId lastCommand = InstanceId.NONE;
   private long commands;
+  private long calls;
   private long notes;
   private long deletions;
-  private BooleanSupplier diskIsFull = () -> false;
   private InstanceId instance = InstanceId.NONE;
   private long timeMillis;
   private Limits limits = Limits.DEFAULT;
@@ -61,7 +63,9 @@ public final class Applier implements StateMachine.Context {
   private final BatchEffects effects = new BatchEffects();
   private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
   /** Null if nobody compares them. */
-  private ResultHashes results;
+  private ResultHasher results;
+  /** Null unless it stands for the next event or result. */
+  private byte[] comparedAs;
   private LongConsumer verifier = request -> {};
   /** The position of the entry that is being applied, in its instance. */
   private int index;
@@ -79,9 +83,15 @@ public final class Applier implements StateMachine.Context {
     void expired(long session);
   }
 
-  /** {@code oldTimeoutMillis} is the session timeout of {@link OldEntries}. */
-  public Applier(
-      StateMachine machine, SessionTable sessions, Callers callers, long oldTimeoutMillis) {
+  /**
+   * Begins with an empty log.
+   *
+   * @param oldTimeoutMillis the session timeout of {@link OldEntries}
+   * @param diskIsFull when to count {@link #deletions}, which costs a call of the machine each
+   */
+  public Applier(StateMachine machine, SessionTable sessions, Callers callers,
+      long oldTimeoutMillis, BooleanSupplier diskIsFull) {
+    this.diskIsFull = diskIsFull;
     this.old = new OldEntries(sessions, oldTimeoutMillis);
     this.machine = machine;
     this.sessions = sessions;
@@ -102,8 +112,14 @@ public final class Applier implements StateMachine.Context {
   @Override
   public void emit(byte[] event) {
     if (applying) {
-      effects.emit(index, event);
+      effects.emit(index, event, comparedAs);
+      comparedAs = null;
     }
+  }
+
+  @Override
+  public void compareNextAs(byte[] bytes) {
+    comparedAs = bytes;
   }
 
   @Override
@@ -138,14 +154,6 @@ public final class Applier implements StateMachine.Context {
     return tokens.value();
   }
 
-  public TokenFloor tokens() {
-    return tokens;
-  }
-
-  public ClusterId cluster() {
-    return cluster;
-  }
-
   /** This state becomes that of a new cluster. The old format has no place for the floor. */
   public void beginCluster(long wallMillis) {
     tokens = tokens.next(wallMillis, applied);
@@ -167,7 +175,7 @@ public final class Applier implements StateMachine.Context {
   }
 
   /** Before the first value or snapshot: sets where the results are hashed. */
-  public void hashResultsIn(ResultHashes hashes) {
+  public void hashResultsIn(ResultHasher hashes) {
     results = hashes;
   }
 
@@ -182,49 +190,32 @@ public final class Applier implements StateMachine.Context {
   }
 
   /** Stops a node whose release cannot read the entries that may follow. */
-  private void raiseFormat(int version) {
+  static void checkFormat(int version, InstanceId at) {
     if (version > Feature.HIGHEST_LEVEL) {
-      throw new IllegalStateException(
-          SnapshotHead.tooNew(version) + " (instance " + instance + ")");
+      throw new IllegalStateException(SnapshotHead.tooNew(version) + " (instance " + at + ")");
     }
+  }
+
+  private void raiseFormat(int version) {
+    checkFormat(version, instance);
     format = Math.max(format, version);
   }
 
-  /** How often the log has set the limits; 0 if they are the defaults. */
-  long limitsSet() {
-    return limitsSet;
+  public AppliedState state() {
+    return new AppliedState(applied, lastCommand, commands, notes, deletions, timeMillis, limits,
+        limitsSet, format, tokens, cluster, goal.numbered(), origin.stage());
   }
 
   public InstanceId applied() {
     return applied;
   }
 
-  /** How many commands the state machine has applied since the start. */
-  public long commands() {
-    return commands;
+  /** How many commands the state machine has applied or rejected since the start. */
+  long calls() {
+    return calls;
   }
 
-  /** The last instance in which the state machine got a command, or was restored. */
-  public InstanceId lastCommand() {
-    return lastCommand;
-  }
-
-  /** How many notes the state machine has applied since the start. */
-  long notes() {
-    return notes;
-  }
-
-  /** Sets when {@link #deletions} are counted, which costs a call of the state machine each. */
-  public void countDeletionsWhile(BooleanSupplier full) {
-    diskIsFull = full;
-  }
-
-  /** How many commands and notes may have made the state smaller. Not replicated. */
-  public long deletions() {
-    return deletions;
-  }
-
-  public OriginCheck origin() {
+  OriginCheck origin() {
     return origin;
   }
 
@@ -253,8 +244,7 @@ public final class Applier implements StateMachine.Context {
     }
     applied = at;
     if (hashesResults()) {
-      results.events(effects.events());
-      results.end(at);
+      results.end(at, effects.comparedEvents());
     }
     effects.handOver(followers, timeMillis, value);
   }
@@ -267,7 +257,7 @@ public final class Applier implements StateMachine.Context {
   }
 
   /** Whether sessions outlast the time in which their owners had no reason to renew them. */
-  public boolean sparesIdleSessions() {
+  private boolean sparesIdleSessions() {
     return Feature.IDLE_SESSIONS.isIn(format);
   }
 
@@ -322,7 +312,7 @@ public final class Applier implements StateMachine.Context {
     session.answered(answered);
     if (session.isNext(sequence)) {
       Outcome outcome =
-          type == LogEntry.TOO_LARGE ? tooLarge(bytes.getLong()) : outcome(this, bytes);
+          type == LogEntry.TOO_LARGE ? TooLarge.withLimit(bytes.getLong()) : outcome(this, bytes);
       session.answer(outcome);
       sessions.limitResults(instance, limits.keptResultBytes());
       callers.answered(number, sequence, outcome);
@@ -345,11 +335,6 @@ public final class Applier implements StateMachine.Context {
     deletions += diskIsFull.getAsBoolean() ? 1 : 0;
   }
 
-  private static Outcome tooLarge(long limit) {
-    return new Outcome.Rejected(Reason.TOO_LARGE, "the leader accepts commands of up to " + limit
-        + " bytes: give " + ReplicationSettings.MAX_COMMAND.key() + " the same value on all nodes");
-  }
-
   private Outcome outcome(StateMachine.Context context, ByteBuffer command) {
     if (!skipped.isEmpty() && skipped.contains(new LogPosition(instance, index))) {
       return new Outcome.Rejected(
@@ -358,6 +343,8 @@ public final class Applier implements StateMachine.Context {
     deletions += diskIsFull.getAsBoolean() && UserCode.freesSpace(machine, command) ? 1 : 0;
     NumberedGoal goalBefore = goal.numbered();
     byte[] result;
+    calls++;
+    comparedAs = null;
     applying = true;
     try {
       result = Objects.requireNonNullElse(machine.apply(context, command), EMPTY);
@@ -372,7 +359,7 @@ public final class Applier implements StateMachine.Context {
       applying = false;
     }
     if (hashesResults()) {
-      results.result(index, result);
+      results.result(index, Objects.requireNonNullElse(comparedAs, result));
     }
     return result.length <= limits.resultBytes()
         ? new Outcome.Applied(instance, result.length == 0 ? EMPTY : result.clone())
@@ -426,15 +413,7 @@ public final class Applier implements StateMachine.Context {
     }
   }
 
-  /** Skips that command when it is reached, which must be later than now. */
-  void skip(LogPosition position) {
-    skipped.add(position);
-  }
-
-  boolean skips(LogPosition position) {
-    return skipped.contains(position);
-  }
-
+  /** The commands to skip. One that is added must be later than now. */
   NavigableSet<LogPosition> skipped() {
     return skipped;
   }
@@ -476,8 +455,5 @@ public final class Applier implements StateMachine.Context {
     cluster = head.cluster();
     goal.restore(head.goal());
     lastCommand = applied;
-    if (results != null) {
-      results.beginAfter(applied);
-    }
   }
 }

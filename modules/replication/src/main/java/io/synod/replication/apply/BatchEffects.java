@@ -15,12 +15,18 @@ public final class BatchEffects {
   }
 
   private final List<AppliedValue.Event> events = new ArrayList<>();
+  /** For each event, what the replicas compare. */
+  private final List<AppliedValue.Event> compared = new ArrayList<>();
   private BitSet commands = new BitSet();
   private int keptEvents;
   private boolean reachedMachine;
 
-  void emit(int index, byte[] event) {
-    events.add(new AppliedValue.Event(index, Objects.requireNonNull(event, "event").clone()));
+  /** {@code comparedAs} is null if the event stands for itself. */
+  void emit(int index, byte[] bytes, byte[] comparedAs) {
+    AppliedValue.Event event =
+        new AppliedValue.Event(index, Objects.requireNonNull(bytes, "event").clone());
+    events.add(event);
+    compared.add(comparedAs == null ? event : new AppliedValue.Event(index, comparedAs));
   }
 
   void applied(int index) {
@@ -37,6 +43,7 @@ public final class BatchEffects {
   private void dropNewEvents() {
     while (events.size() > keptEvents) {
       events.remove(events.size() - 1);
+      compared.remove(compared.size() - 1);
     }
   }
 
@@ -46,9 +53,14 @@ public final class BatchEffects {
   }
 
   /** Those of the commands that have taken effect. */
-  List<AppliedValue.Event> events() {
+  private List<AppliedValue.Event> events() {
     dropNewEvents();
     return events;
+  }
+
+  List<AppliedValue.Event> comparedEvents() {
+    dropNewEvents();
+    return compared;
   }
 
   /** Then it collects for the next value. */
@@ -57,6 +69,7 @@ public final class BatchEffects {
         timeMillis, value, commands, keptEvents == 0 ? List.of() : List.copyOf(events()));
     commands = new BitSet();
     events.clear();
+    compared.clear();
     keptEvents = 0;
     reachedMachine = false;
   }

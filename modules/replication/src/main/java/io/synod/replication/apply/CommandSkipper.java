@@ -2,6 +2,7 @@ package io.synod.replication.apply;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
 import io.synod.api.message.ReplicationMessage.Skip;
 import io.synod.api.message.ReplicationMessage.Skip.SkipStatus;
 import io.synod.api.model.InstanceId;
@@ -71,7 +72,7 @@ public final class CommandSkipper {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final FailureDetector detector;
-  private final Applier applier;
+  private final MachineSide machine;
   private final LeaderForwarder forwarder;
   private final Supplier<Collection<NodeId>> members;
   private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
@@ -79,7 +80,7 @@ public final class CommandSkipper {
   private boolean reading = true;
   private final PeriodicTask asking;
   private long startedNanos;
-  private long waitingMillis;
+  private long deliveredMillis;
   private long waitingBytes;
 
   private record Decision(InstanceId instance, Value value) {}
@@ -96,14 +97,14 @@ public final class CommandSkipper {
   }
 
   public CommandSkipper(
-      NodeContext context, TotalOrderBroadcast broadcast, Applier applier,
+      NodeContext context, TotalOrderBroadcast broadcast, MachineSide machine,
       LeaderForwarder forwarder, Supplier<Collection<NodeId>> members, FailureDetector detector) {
     this.context = context;
     this.asking = Schedule.AGREE_ON_SKIP.asLongAs(
         () -> !requests.isEmpty(), context.timers(), this::ask);
     this.broadcast = broadcast;
     this.detector = detector;
-    this.applier = applier;
+    this.machine = machine;
     this.forwarder = forwarder;
     this.members = members;
   }
@@ -122,14 +123,15 @@ public final class CommandSkipper {
    */
   public void applyBeyond(long bytes) {
     while (waitingBytes > bytes && ReplicationSettings.skipped(context.settings()).stream()
-        .noneMatch(at -> at.instance().equals(waiting.peek().instance()) && !applier.skips(at))) {
+        .noneMatch(at -> at.instance().equals(waiting.peek().instance())
+            && !machine.skipped().contains(at))) {
       applyNext();
     }
   }
 
   /** A snapshot has replaced the earlier log. */
   public void restored() {
-    waiting.removeIf(decision -> !applier.applied().before(decision.instance()));
+    waiting.removeIf(decision -> !machine.handed().before(decision.instance()));
     waitingBytes = waiting.stream().mapToLong(decision -> decision.value().size()).sum();
     dropKnown();
     if (!reading) {
@@ -137,24 +139,26 @@ public final class CommandSkipper {
     }
   }
 
-  /** Whether decisions must be given to {@link #add} instead of being applied at once. */
-  public boolean isWaiting() {
-    return reading || !requests.isEmpty();
-  }
-
   /** Whether the state machine stops, or will stop, before a command that may be skipped. */
   public boolean holdsBack() {
     return !requests.isEmpty() || reading && ReplicationSettings.skipped(context.settings())
-        .stream().anyMatch(at -> applier.applied().before(at.instance()));
+        .stream().anyMatch(at -> machine.handed().before(at.instance()));
   }
 
   /** Applies the decision when it is known which commands to skip in it. */
   public void add(InstanceId instance, Value value) {
+    if (value.kind() == Value.Kind.BATCH && value.size() >= Batch.HEADER
+        && Batch.timeMillis(value) > deliveredMillis && Batch.isWellFormed(value)) {
+      deliveredMillis = Batch.timeMillis(value);
+    }
+    if (!reading && requests.isEmpty() && waiting.isEmpty()) {
+      machine.deliver(instance, value);
+      return;
+    }
     waiting.add(new Decision(instance, value));
     waitingBytes += value.size();
     if (isBatch(value)) {
-      waitingMillis = Math.max(waitingMillis, Batch.timeMillis(value));
-      Batch.forEach(value, (index, entry) -> findSkipEntries(instance, entry));
+      Batch.forEach(value, (index, entry) -> lookAhead(instance, entry));
     }
     if (!reading) {
       proceed();
@@ -163,15 +167,22 @@ public final class CommandSkipper {
 
   /** The log time of the last delivered decision; it advances even while decisions wait here. */
   public long timeMillis() {
-    return Math.max(applier.timeMillis(), waitingMillis);
+    return Math.max(machine.state().timeMillis(), deliveredMillis);
   }
 
   private static boolean isBatch(Value value) {
     return value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value);
   }
 
-  private void findSkipEntries(InstanceId instance, ByteBuffer entry) {
-    if (EntryCheck.isValid(entry, applier.logFormat()) && entry.get() == LogEntry.SKIP) {
+  /** A node whose journal has a later format must stop before it writes to it. */
+  private void lookAhead(InstanceId instance, ByteBuffer entry) {
+    if (!EntryCheck.isValid(entry, Feature.HIGHEST_LEVEL)) {
+      return;
+    }
+    byte kind = entry.get();
+    if (kind == LogEntry.FORMAT) {
+      Applier.checkFormat(entry.getInt(), instance);
+    } else if (kind == LogEntry.SKIP) {
       LogPosition position = LogEntry.skip(entry);
       if (position.instance().before(instance)) {
         learn(position);
@@ -181,8 +192,8 @@ public final class CommandSkipper {
 
   /** The log says that this command is skipped. */
   private void learn(LogPosition position) {
-    if (applier.applied().before(position.instance())) {
-      applier.skip(position);
+    if (machine.handed().before(position.instance())) {
+      machine.skip(position);
     }
     requests.remove(position);
   }
@@ -196,7 +207,7 @@ public final class CommandSkipper {
   private void applyNext() {
     Decision next = waiting.remove();
     waitingBytes -= next.value().size();
-    applier.deliver(next.instance(), next.value());
+    machine.deliver(next.instance(), next.value());
   }
 
   private boolean stopsAt(InstanceId instance) {
@@ -205,8 +216,8 @@ public final class CommandSkipper {
   }
 
   private void request(LogPosition position) {
-    if (!applier.applied().before(position.instance()) || applier.skips(position)) {
-      context.log().info("command " + position + " is " + (applier.skips(position)
+    if (!machine.handed().before(position.instance()) || machine.skipped().contains(position)) {
+      context.log().info("command " + position + " is " + (machine.skipped().contains(position)
           ? "skipped" : "applied") + " already; remove " + ReplicationSettings.SKIP.key());
     } else if (!requests.containsKey(position)) {
       SkipRequest request = new SkipRequest();
@@ -221,7 +232,7 @@ public final class CommandSkipper {
 
   private void dropKnown() {
     requests.keySet().removeIf(position ->
-        !applier.applied().before(position.instance()) || applier.skips(position));
+        !machine.handed().before(position.instance()) || machine.skipped().contains(position));
   }
 
   private void ask() {
@@ -235,7 +246,7 @@ public final class CommandSkipper {
         !waiting.isEmpty() && waiting.peek().instance().equals(position.instance());
     long now = context.clock().nanos();
     long nanos = now - request.sinceNanos;
-    if (reached || !forwarder.open() || !applier.applied().equals(broadcast.decided())) {
+    if (reached || !forwarder.open() || !machine.handed().equals(broadcast.decided())) {
       request.absentNanos = now;
     }
     if (reached && !isCommand(waiting.peek().value(), position.index())) {
@@ -295,7 +306,7 @@ public final class CommandSkipper {
         }
       }
       case SKIPPED -> {
-        if (applier.applied().before(position.instance()) && !applier.skips(position)) {
+        if (machine.handed().before(position.instance()) && !machine.skipped().contains(position)) {
           request(position);
           requests.get(position).inLog = true;
         }
@@ -305,11 +316,12 @@ public final class CommandSkipper {
   }
 
   private void onWanted(NodeId from, LogPosition position) {
-    if (applier.skips(position)) {
+    if (machine.skipped().contains(position)) {
       tell(from, position, SkipStatus.SKIPPED);
-    } else if (!applier.applied().before(position.instance())) {
+    } else if (!machine.applied().before(position.instance())) {
       tell(from, position, SkipStatus.APPLIED);
-    } else if (context.clock().nanos() - startedNanos < FRESH_NANOS) {
+    } else if (machine.handed().before(position.instance()) // otherwise it may hang there
+        && context.clock().nanos() - startedNanos < FRESH_NANOS) {
       request(position);
       tell(from, position, SkipStatus.WAITS);
     }
@@ -317,8 +329,8 @@ public final class CommandSkipper {
 
   /** Tells a node which commands from instance {@code from} on are skipped. */
   public void tellSkipped(NodeId node, InstanceId from) {
-    if (!applier.skipped().isEmpty()) {
-      applier.skipped().tailSet(new LogPosition(from, 0))
+    if (!machine.skipped().isEmpty()) {
+      machine.skipped().tailSet(new LogPosition(from, 0))
           .forEach(position -> tell(node, position, SkipStatus.SKIPPED));
     }
   }

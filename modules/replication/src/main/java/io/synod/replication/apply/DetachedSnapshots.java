@@ -24,8 +24,14 @@ public final class DetachedSnapshots {
 
   /** Reads a snapshot of any release up to the bytes of its state machine, and leaves these. */
   public static SnapshotHead takeHead(InputStream snapshot, InstanceId last) throws IOException {
+    return head(snapshot, last, new LogDigests());
+  }
+
+  /** The same, and replaces those digests. */
+  static SnapshotHead head(InputStream snapshot, InstanceId last, LogDigests digests)
+      throws IOException {
     Applier applier = applier();
-    return applier.head(new StateSnapshots(applier).restore(snapshot, last, new LogDigests()));
+    return applier.head(new StateSnapshots(applier).restore(snapshot, last, digests));
   }
 
   /**
@@ -52,7 +58,8 @@ public final class DetachedSnapshots {
 
   private static Applier applier() {
     Absent absent = new Absent();
-    return new Applier(absent, new SessionTable(), absent, Limits.DEFAULT.sessionTimeoutMillis());
+    return new Applier(
+        absent, new SessionTable(), absent, Limits.DEFAULT.sessionTimeoutMillis(), () -> false);
   }
 
   /** A state machine that reads and writes no byte, and has no callers. */

@@ -14,17 +14,22 @@ import java.util.function.Consumer;
 /** Writes a goal for the members into the log, on request. Loop thread only. */
 public final class GoalUpdate {
   private final NodeContext context;
-  private final Applier applier;
+  private final MachineSide machine;
   private final LeaderForwarder forwarder;
 
-  public GoalUpdate(NodeContext context, Applier applier, LeaderForwarder forwarder) {
+  public GoalUpdate(NodeContext context, MachineSide machine, LeaderForwarder forwarder) {
     this.context = context;
-    this.applier = applier;
+    this.machine = machine;
     this.forwarder = forwarder;
   }
 
-  public StoredGoal stored() {
-    return applier.goal();
+  public MemberGoal stored() {
+    return machine.state().goal().goal();
+  }
+
+  /** Before the first value: the log is that of a group of hosts, which takes no goal. */
+  public void belongsToGroup() {
+    machine.applier().goal().belongsToGroup();
   }
 
   /** Calls {@code then} once this node has applied that valid goal, or else {@code failed}. */
@@ -41,17 +46,18 @@ public final class GoalUpdate {
     Request(MemberGoal goal, Runnable then, Consumer<String> failed) {
       this.then = then;
       this.failed = failed;
-      this.wanted = stored().numbered().next(goal);
+      this.wanted = machine.state().goal().next(goal);
       this.deadline =
           context.clock().nanos() + context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     }
 
     void advance() {
-      NumberedGoal now = stored().numbered();
-      Optional<String> refusal = stored().refusal(applier.logFormat());
+      NumberedGoal now = machine.state().goal();
+      Optional<String> refusal =
+          machine.applier().goal().refusal(wanted.goal(), machine.state().format());
       if (now.number() >= wanted.number() && now.goal().equals(wanted.goal())) {
         then.run();
-      } else if (refusal.isPresent() && applier.logFormat() > Feature.NEW_LOG) {
+      } else if (refusal.isPresent() && machine.state().format() > Feature.NEW_LOG) {
         failed.accept(refusal.get()); // a new log gets its level in a moment
       } else if (context.clock().nanos() - deadline >= 0) {
         failed.accept("no quorum answered in time, so the goal may or may not be stored:"

@@ -28,13 +28,14 @@ public final class LimitsUpdate {
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
-  private final Applier applier;
+  private final MachineSide machine;
   private final LeaderForwarder forwarder;
   private final List<Change> changes = new ArrayList<>();
   private final long startedNanos;
   private boolean proposed;
   private long comparedAt;
-  private Function<Limits, Optional<String>> refusalReason = limits -> Optional.empty();
+  /** Why this node cannot work with certain limits, and what to do. */
+  private final Function<Limits, Optional<String>> refusalReason;
 
   /** A requested change; it takes effect if the limits have been set {@code setBefore} times. */
   private static final class Change {
@@ -57,26 +58,19 @@ public final class LimitsUpdate {
   }
 
   public LimitsUpdate(
-      NodeContext context, TotalOrderBroadcast broadcast, Applier applier,
-      LeaderForwarder forwarder) {
+      NodeContext context, TotalOrderBroadcast broadcast, MachineSide machine,
+      LeaderForwarder forwarder, Function<Limits, Optional<String>> refusalReason) {
+    this.refusalReason = refusalReason;
     this.forwarder = forwarder;
     this.context = context;
     this.broadcast = broadcast;
-    this.applier = applier;
+    this.machine = machine;
     this.startedNanos = context.clock().nanos();
   }
 
   /** The limits for the next command that is applied here. */
   public Limits valid() {
-    return applier.limits();
-  }
-
-  /**
-   * Sets the function that says why this node cannot work with certain limits, and what to do.
-   * Empty: it can.
-   */
-  public void refusalReason(Function<Limits, Optional<String>> function) {
-    refusalReason = function;
+    return machine.state().limits();
   }
 
   /**
@@ -87,11 +81,11 @@ public final class LimitsUpdate {
       UnaryOperator<Limits> change, Consumer<Limits> then, Consumer<RuntimeException> failed) {
     long now = context.clock().nanos();
     Limits wanted = Objects.requireNonNull(
-        change.apply(applier.limits()), "the function returned no limits");
+        change.apply(machine.state().limits()), "the function returned no limits");
     refusalReason.apply(wanted).ifPresent(why -> {
       throw new IllegalArgumentException(why);
     });
-    Change asked = new Change(applier.limitsSet(), wanted,
+    Change asked = new Change(machine.state().limitsSet(), wanted,
         now + context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT), then, failed);
     changes.add(asked);
     send(asked, now);
@@ -106,13 +100,13 @@ public final class LimitsUpdate {
   /** Reports the outcome of changes; called regularly. */
   public void check(long now) {
     for (Change change : List.copyOf(changes)) {
-      if (applier.limitsSet() > change.setBefore) {
+      if (machine.state().limitsSet() > change.setBefore) {
         changes.remove(change);
-        if (applier.limits().equals(change.wanted)) {
+        if (machine.state().limits().equals(change.wanted)) {
           change.then.accept(change.wanted);
         } else {
           change.failed.accept(new IllegalStateException("another request changed the limits"
-              + " at the same time, to " + describe(applier.limits()) + "; try again"));
+              + " at the same time, to " + describe(machine.state().limits()) + "; try again"));
         }
       } else if (now - change.deadline >= 0) {
         changes.remove(change);
@@ -126,11 +120,11 @@ public final class LimitsUpdate {
 
   /** Called before this node's own commands of the turn. */
   public void endOfTurn() {
-    if (applier.limitsSet() > 0) {
+    if (machine.state().limitsSet() > 0) {
       compare();
     } else if (!broadcast.leading()) {
       proposed = false;
-    } else if (!proposed) {
+    } else if (!proposed && machine.applied().equals(machine.handed())) {
       byte[] entry = LogEntry.limits(0, ReplicationSettings.limits(context.settings()));
       proposed = broadcast.broadcast(entry) == TotalOrderBroadcast.SubmitResult.ACCEPTED;
     }
@@ -141,13 +135,13 @@ public final class LimitsUpdate {
    * the file, or if this node cannot work with them. Soon after its start, the node then stops.
    */
   private void compare() {
-    if (comparedAt == applier.limitsSet()
-        || !applier.applied().equals(broadcast.decided())) {
+    if (comparedAt == machine.state().limitsSet()
+        || !machine.applied().equals(broadcast.decided())) {
       return;
     }
-    comparedAt = applier.limitsSet();
+    comparedAt = machine.state().limitsSet();
     Settings settings = context.settings();
-    Limits valid = applier.limits();
+    Limits valid = machine.state().limits();
     refusalReason.apply(valid).ifPresent(why -> {
       context.log().warn(why);
       if (context.clock().nanos() - startedNanos < START_NANOS) {

@@ -28,6 +28,9 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
   /** A list of files, and then a snapshot of another version. The list never reaches the core. */
   public static final int WITH_FILES = 5;
 
+  /** The same with subdirectories. The next {@link #VERSION} is therefore 9. */
+  public static final int WITH_DIRECTORIES = 8;
+
   private static final int VERSION = 7;
   /** Written until the log has set a goal, so that earlier releases can read it. */
   private static final int WITHOUT_GOAL = 6;
@@ -98,7 +101,7 @@ public record SnapshotHead(int logFormat, InstanceId applied, long timeMillis, l
 
   private static int readVersion(DataInputStream in) throws IOException {
     int version = in.readInt();
-    if (version == WITH_FILES) {
+    if (version == WITH_FILES || version == WITH_DIRECTORIES) {
       throw new StorageException("the snapshot is of a state on disk, but this node keeps its"
           + " state in the heap: give it the DiskStateMachine of the cluster (the server:"
           + " synod.kv.state = disk)");

@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Takes and restores snapshots of the replicated state: the digests of the log, the {@link
- * SnapshotHead}, the sessions, and then the state machine. Loop thread only.
+ * SnapshotHead}, the sessions, and then the state machine. Machine's thread only.
  */
 public record StateSnapshots(Applier applier) {
   /** Copies Synod's part of the state now; the state machine makes its own view. */

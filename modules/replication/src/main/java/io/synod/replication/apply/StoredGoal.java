@@ -2,39 +2,39 @@ package io.synod.replication.apply;
 
 import io.synod.api.format.Feature;
 import io.synod.api.membership.MemberGoal;
+import io.synod.api.membership.Seat;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.replication.log.NumberedGoal;
 import java.util.Optional;
 
 /** The goal for the members, as part of the replicated state. */
-public final class StoredGoal {
+final class StoredGoal {
   private NumberedGoal stored = NumberedGoal.UNSET;
   private boolean inHost;
 
   /** Must be called before the log of a group is applied, wherever that happens. */
-  public void belongsToGroup() {
+  void belongsToGroup() {
     inHost = true;
-  }
-
-  public MemberGoal goal() {
-    return stored.goal();
   }
 
   NumberedGoal numbered() {
     return stored;
   }
 
-  /** Why a log of that format takes no goal. The text becomes the result of a command. */
-  Optional<String> refusal(int format) {
+  /** Why a log of that format does not take it. The text becomes the result of a command. */
+  Optional<String> refusal(MemberGoal goal, int format) {
     if (inHost) {
       return Optional.of("a group takes no goal: the placement service chooses its members");
+    } else if (!Feature.MEMBER_GOALS.isIn(format)) {
+      return Optional.of(
+          "a goal needs level " + Feature.MEMBER_GOALS.level() + ": see 'synod upgrade status'");
     }
-    return Feature.MEMBER_GOALS.isIn(format) ? Optional.empty() : Optional.of(
-        "a goal needs level " + Feature.MEMBER_GOALS.level() + ": see 'synod upgrade status'");
+    return Feature.refusalOfNames(goal.candidates().stream().map(Seat::id).toList(), format)
+        .map(any -> "a name with a dot needs level " + Feature.DOTTED_NAMES.level());
   }
 
   void setByCommand(MemberGoal goal, int format) {
-    goal.validationError().or(() -> refusal(format)).ifPresent(why -> {
+    goal.validationError().or(() -> refusal(goal, format)).ifPresent(why -> {
       throw new CommandRejectedException(why);
     });
     stored = stored.next(goal);

@@ -1,17 +1,12 @@
 package io.synod.replication.apply;
 
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Invariant;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 
 /**
  * Calls user code, and describes its exceptions in one sentence for callers, the status and the
@@ -51,18 +46,6 @@ public final class UserCode {
     }
   }
 
-  /** The same for the commands of a client, whose sizes the caller has checked. */
-  public static List<byte[]> admitAll(StateMachine machine, List<byte[]> commands, int maxBytes) {
-    List<byte[]> admitted = new ArrayList<>(commands.size());
-    for (int i = 0; i < commands.size(); i++) {
-      byte[] command = commands.get(i);
-      Invariant.check(command.length <= maxBytes, "command of %s bytes; the limit is %s",
-          command.length, maxBytes);
-      admitted.add(admit(machine, command));
-    }
-    return admitted;
-  }
-
   public static boolean freesSpace(StateMachine machine, byte[] command) {
     try {
       return machine.freesSpace(command);
@@ -76,15 +59,6 @@ public final class UserCode {
     byte[] bytes = new byte[command.remaining()];
     command.duplicate().get(bytes);
     return freesSpace(machine, bytes);
-  }
-
-  /** If the state machine fails, an IllegalStateException says how. */
-  public static Optional<byte[]> beforeDeletion(StateMachine machine) {
-    try {
-      return Objects.requireNonNull(machine.beforeDeletion(), "the result is null");
-    } catch (Throwable e) { // user code may throw anything
-      throw new IllegalStateException(threw("beforeDeletion()", e), e);
-    }
   }
 
   static void applyNote(StateMachine machine, ByteBuffer note, InstanceId instance) {

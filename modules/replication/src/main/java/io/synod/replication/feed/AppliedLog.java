@@ -27,7 +27,10 @@ public final class AppliedLog {
   private final LongSupplier memory;
   /** Of the values that are delivered and not applied yet. */
   private final ArrayDeque<LogPoint> digests = new ArrayDeque<>();
-  private final RecentValues recent = new RecentValues();
+  private RecentValues recent = new RecentValues();
+  /** What a {@link FeedCopy} has brought, unless there is an archive, and where that ends. */
+  private RecentValues copied = new RecentValues();
+  private InstanceId copiedUpTo = InstanceId.NONE;
   private long newestBytes;
   private long newEventBytes;
   private LogPoint last = new LogPoint(InstanceId.NONE, 0);
@@ -42,7 +45,9 @@ public final class AppliedLog {
 
   /** The value of this instance will be applied after those delivered before. */
   public void delivered(LogPoint point) {
-    digests.add(point);
+    if (last.instance().before(point.instance())) {
+      digests.add(point);
+    }
   }
 
   /** The next value is applied; see {@link AppliedValue}. */
@@ -78,10 +83,28 @@ public final class AppliedLog {
     newestBytes = 0;
   }
 
-  /** A snapshot has replaced the state, which leaves a gap. */
+  /** A value before the snapshot with which this replica is about to begin. */
+  void copied(AppliedValue value) {
+    if (archive != LogArchive.NONE) {
+      archive.append(value);
+      return;
+    } else if (!value.instance().equals(copiedUpTo.next())) {
+      copied.clear();
+    }
+    copied.add(value);
+    copiedUpTo = value.instance();
+    for (long limit = memory.getAsLong(); copied.bytes() > limit && copied.count() > 1; ) {
+      copied.removeFirst();
+    }
+  }
+
+  /** A snapshot has replaced the state. That leaves a gap, unless its values were copied. */
   void restored(LogPoint point) {
     digests.removeIf(delivered -> !point.instance().before(delivered.instance()));
     clear();
+    recent = copiedUpTo.equals(point.instance()) ? copied : recent;
+    copied = new RecentValues();
+    copiedUpTo = InstanceId.NONE;
     last = point;
   }
 
@@ -103,6 +126,11 @@ public final class AppliedLog {
   /** Values from this instance on are in memory, or not applied yet. */
   InstanceId firstRecent() {
     return last.instance().plus(1L - recent.count());
+  }
+
+  /** The oldest instance from which all applied values are here. */
+  InstanceId first() {
+    return archive.has(firstRecent().plus(-1)) ? archive.first() : firstRecent();
   }
 
   /** The values in memory from that instance on. A view. */

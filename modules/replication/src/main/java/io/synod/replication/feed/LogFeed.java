@@ -1,6 +1,5 @@
 package io.synod.replication.feed;
 
-import io.synod.api.effect.LogArchive;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
@@ -147,13 +146,10 @@ public final class LogFeed {
       budget -= page.searchedBytes();
       return answer(read, outcome);
     }
-    LogArchive archive = log.archive();
-    if (archive.has(from)) {
+    if (log.archive().has(from)) {
       return !readsDisk && readDisk(read, from);
     }
-    boolean reachesFurther = archive.has(log.firstRecent().plus(-1));
-    InstanceId first = reachesFurther ? archive.first() : log.firstRecent();
-    return answer(read, new LogOutcome.Truncated(Position.after(first.plus(-1))));
+    return answer(read, new LogOutcome.Truncated(Position.after(log.first().plus(-1))));
   }
 
   private boolean readDisk(Read read, InstanceId from) {

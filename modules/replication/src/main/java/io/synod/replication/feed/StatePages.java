@@ -13,13 +13,17 @@ import io.synod.api.storage.StorageException;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.machine.MachineCalls;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,15 +36,19 @@ public final class StatePages {
   private static final int MAX_PAGE_BYTES = 256 << 10;
 
   private final NodeContext context;
+  private final MachineCalls calls;
   private final Supplier<Optional<InputStream>> state;
   private final Supplier<LogPoint> applied;
   private final Consumer<Consumer<ReadOutcome>> catchUp;
   private final TreeMap<Long, Open> streams = new TreeMap<>();
+  private int opening;
+  private long restores;
 
   /** One stream, with its last answer, which may have been lost. */
   private static final class Open {
     final InputStream content;
     LogOutcome.Commands last;
+    boolean isReading;
     Timers.Timer expiry = () -> {};
 
     Open(InputStream content) {
@@ -49,9 +57,10 @@ public final class StatePages {
   }
 
   /** {@code state} is code of the user, and {@code catchUp} is a linearizable read. */
-  public StatePages(NodeContext context, Supplier<Optional<InputStream>> state,
+  public StatePages(NodeContext context, MachineCalls calls, Supplier<Optional<InputStream>> state,
       Supplier<LogPoint> applied, Consumer<Consumer<ReadOutcome>> catchUp) {
     this.context = context;
+    this.calls = calls;
     this.state = state;
     this.applied = applied;
     this.catchUp = catchUp;
@@ -69,24 +78,59 @@ public final class StatePages {
       then.accept(new LogOutcome.Unavailable(
           "earlier answers of " + context.self() + " have not been received yet"));
     } else if (page.equals(StateStream.BEGIN)) {
-      catchUp.accept(outcome -> then.accept(outcome instanceof ReadOutcome.Unavailable none
-          ? new LogOutcome.Unavailable(none.detail()) : open(cluster)));
+      catchUp.accept(outcome -> {
+        if (outcome instanceof ReadOutcome.Unavailable none) {
+          then.accept(new LogOutcome.Unavailable(none.detail()));
+        } else {
+          open(cluster, then);
+        }
+      });
     } else {
-      then.accept(next(page, Math.max(1, Math.min(maxBytes, MAX_PAGE_BYTES))));
+      next(page, Math.max(1, Math.min(maxBytes, MAX_PAGE_BYTES)), then);
     }
   }
 
-  private LogOutcome open(String cluster) {
-    if (streams.size() >= MAX_STREAMS) {
-      return new LogOutcome.Unavailable(MAX_STREAMS + " consumers read the state of "
-          + context.self() + ": try again in a minute, or at another replica");
+  /** The call takes its course also after the time-out, so that no page and no stream is lost. */
+  private <T> void call(String name, MachineCalls.Code<T> code, Function<T, LogOutcome> answer,
+      Runnable afterFailure, LogReader then) {
+    List<LogReader> waiting = new ArrayList<>(List.of(then));
+    Consumer<LogOutcome> once = outcome -> {
+      if (waiting.remove(then)) {
+        then.accept(outcome);
+      }
+    };
+    Timers.Timer timeout = TimerKind.DEADLINE.after(context.timers(),
+        context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT),
+        () -> once.accept(new LogOutcome.Unavailable(calls.describeLag())));
+    calls.tryTo(name, code, result -> {
+      timeout.cancel();
+      once.accept(answer.apply(result));
+    }, thrown -> {
+      timeout.cancel();
+      afterFailure.run();
+      once.accept(failed(name, thrown));
+    });
+  }
+
+  private void open(String cluster, LogReader then) {
+    if (streams.size() + opening >= MAX_STREAMS) {
+      then.accept(new LogOutcome.Unavailable(MAX_STREAMS + " consumers read the state of "
+          + context.self() + ": try again in a minute, or at another replica"));
+      return;
     }
-    Optional<Open> opened;
-    try {
-      opened = state.get().map(Open::new);
-    } catch (Throwable e) { // user code may throw anything
-      return failed("openState()", e);
-    }
+    opening++;
+    long before = restores;
+    call("openState()", () -> state.get().map(Open::new), opened -> {
+      opening--;
+      if (restores == before) {
+        return firstPage(cluster, opened);
+      }
+      opened.ifPresent(this::release);
+      return new LogOutcome.Unavailable("a snapshot replaces the state of " + context.self());
+    }, () -> opening--, then);
+  }
+
+  private LogOutcome firstPage(String cluster, Optional<Open> opened) {
     if (opened.isEmpty()) {
       return new LogOutcome.Refused("the state machine offers no state to consumers: implement"
           + " openState(), or begin with a query or a backup");
@@ -100,21 +144,21 @@ public final class StatePages {
         opened.get(), answer(first, inLog.toString().getBytes(StandardCharsets.UTF_8), false));
   }
 
-  private LogOutcome next(Position page, int bytes) {
+  private void next(Position page, int bytes, LogReader then) {
     Open stream = streams.get(page.digest());
     if (stream != null && page.equals(stream.last.commands().get(0).position())) {
-      return keep(stream, stream.last);
+      then.accept(keep(stream, stream.last));
     } else if (stream == null || !page.equals(stream.last.next())) {
-      return new LogOutcome.Truncated(StateStream.BEGIN); // a client then asks the other replicas
+      then.accept(new LogOutcome.Truncated(StateStream.BEGIN)); // a client then asks the others
+    } else if (stream.isReading) {
+      then.accept(new LogOutcome.Unavailable("that page is still being read"));
+    } else {
+      stream.isReading = true;
+      call("the stream of openState()", () -> stream.content.readNBytes(bytes), content -> {
+        stream.isReading = false;
+        return keep(stream, answer(page, content, content.length < bytes));
+      }, () -> close(page.digest()), then);
     }
-    byte[] content;
-    try {
-      content = stream.content.readNBytes(bytes);
-    } catch (Throwable e) { // as above
-      close(page.digest());
-      return failed("the stream of openState()", e);
-    }
-    return keep(stream, answer(page, content, content.length < bytes));
   }
 
   private static LogOutcome.Commands answer(Position page, byte[] content, boolean isLast) {
@@ -141,6 +185,7 @@ public final class StatePages {
 
   /** A snapshot replaces the state. */
   public void closeAll() {
+    restores++;
     List.copyOf(streams.keySet()).forEach(this::close);
   }
 
@@ -148,12 +193,16 @@ public final class StatePages {
     Open stream = streams.remove(id);
     if (stream != null) {
       stream.expiry.cancel();
-      try {
-        stream.content.close();
-      } catch (Throwable e) { // as above
-        context.log().warn("the node continues: "
-            + UserCode.threw("close() of the stream of openState()", e), e);
-      }
+      release(stream);
     }
+  }
+
+  private void release(Open stream) {
+    String name = "close() of the stream of openState()";
+    calls.tryTo(name, () -> {
+      stream.content.close();
+      return stream;
+    }, any -> {}, thrown ->
+        context.log().warn("the node continues: " + UserCode.threw(name, thrown), thrown));
   }
 }

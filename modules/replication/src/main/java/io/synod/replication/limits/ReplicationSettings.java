@@ -27,6 +27,12 @@ public final class ReplicationSettings {
       "a snapshot is taken when the last one is this old and commands were applied since; 0s:"
           + " never for this reason; 10m by default if the state is on disk");
 
+  /** The longest replay at a restart. */
+  public static final Setting<Duration> SNAPSHOT_EVERY_REPLAY = Setting.duration(
+      "synod.snapshot.every-replay", Duration.ofSeconds(15), Duration.ZERO, Duration.ofDays(30),
+      "a snapshot is taken when the state machine has spent this time on the commands since the"
+          + " last one, and ten times as long as that one stopped it; 0s: never for this reason");
+
   /** The size of the log files. */
   public static final Setting<Long> KEEP_BYTES = Setting.bytes(
       "synod.log.keep-bytes", 0L, 0L, 1L << 44,
@@ -46,9 +52,9 @@ public final class ReplicationSettings {
 
   /** The largest command. */
   public static final Setting<Long> MAX_COMMAND = Setting.bytes(
-      "synod.replication.max-command", MB, 1, 8L * MB,
-      "largest command or query that is accepted; lower by default if a passive acceptor has little"
-          + " space");
+      "synod.replication.max-command", MB, 1, 64L * MB,
+      "largest command or query that is accepted; the defaults of frames, queues, the window and"
+          + " the election follow it; lower by default if a passive acceptor has little space");
 
   /** The largest number of waiting commands. */
   public static final Setting<Integer> MAX_WAITING = Setting.integer(
@@ -145,7 +151,8 @@ public final class ReplicationSettings {
   /** All these settings. */
   public static List<Setting<?>> all() {
     return List.of(
-        SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
+        SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, SNAPSHOT_EVERY_REPLAY, MAX_COMMAND, MAX_WAITING,
+        MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
         QUORUM_TIMEOUT, NEW_INCARNATION, VERIFY_EVERY, VERIFY_RESULTS, KEEP_BYTES,
         LevelSettings.FINALIZE);

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Tells a command that is slow from one that is lost. A copy of a slow one would be decided, too,
@@ -25,6 +26,7 @@ public final class ForwardReceipts {
   private final TotalOrderBroadcast broadcast;
   private final LeaderForwarder forwarder;
   private final Formats formats;
+  private final Supplier<InstanceId> applied;
   /** At the leader: the nodes whose receipt is on its way through the queue. */
   private final Set<NodeId> waiting = new TreeSet<>();
   private OptionalLong askedNanos = OptionalLong.empty();
@@ -34,11 +36,12 @@ public final class ForwardReceipts {
   private OptionalLong settledNanos = OptionalLong.empty();
 
   public ForwardReceipts(NodeContext context, TotalOrderBroadcast broadcast,
-      LeaderForwarder forwarder, Formats formats) {
+      LeaderForwarder forwarder, Formats formats, Supplier<InstanceId> applied) {
     this.context = context;
     this.broadcast = broadcast;
     this.forwarder = forwarder;
     this.formats = formats;
+    this.applied = applied;
   }
 
   /** With a leader of an earlier release only time-outs count. */
@@ -46,9 +49,9 @@ public final class ForwardReceipts {
     return formats.peerReads(leader, Feature.LINK_PROBES);
   }
 
-  /** Whether entries that were sent at that time may still be decided, or delivered here. */
+  /** Whether entries that were sent at that time may still be decided, or applied here. */
   public boolean areUnderWay(long sentNanos) {
-    if (ahead.filter(receipt -> !broadcast.delivered().before(receipt.index())).isPresent()) {
+    if (ahead.filter(receipt -> !applied.get().before(receipt.index())).isPresent()) {
       settledNanos = OptionalLong.of(ahead.get().nanos());
       ahead = Optional.empty();
     }

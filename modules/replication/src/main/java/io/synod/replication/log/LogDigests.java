@@ -161,4 +161,12 @@ public final class LogDigests {
       append(in.readLong());
     }
   }
+
+  /** Becomes a copy of those, which keep as many digests. */
+  public void replaceBy(LogDigests other) {
+    digests = other.digests.clone();
+    first = other.first;
+    last = other.last;
+    kind = other.kind;
+  }
 }

@@ -4,6 +4,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -55,6 +56,13 @@ public final class LogEntry {
     // Directly after the allocation, so that the JVM does not fill the array with zeros first.
     System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
     ByteBuffer.wrap(entry).put(COMMAND).putLong(session).putLong(sequence).putLong(answered);
+    return entry;
+  }
+
+  /** The same entry of a command with other bytes of the user. */
+  public static byte[] withPayload(byte[] command, byte[] payload) {
+    byte[] entry = Arrays.copyOf(command, COMMAND_HEADER + payload.length);
+    System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
     return entry;
   }
 

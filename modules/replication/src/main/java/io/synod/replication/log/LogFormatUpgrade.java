@@ -13,7 +13,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.Schedule;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,7 +41,7 @@ public final class LogFormatUpgrade {
   private final TotalOrderBroadcast broadcast;
   private final Log log;
   private final PeerFormats peers;
-  private OptionalInt hostsLevel;
+  private Optional<Integer> hostsLevel;
   private boolean couldRaise;
 
   /** The log, as far as this node has applied it. */
@@ -56,7 +56,7 @@ public final class LogFormatUpgrade {
 
   /** {@code hostsLevel} is empty unless this node is a replica in a host. */
   public LogFormatUpgrade(NodeContext context, Supplier<KnownConfigurations> eras,
-      TotalOrderBroadcast broadcast, Log log, PeerFormats peers, OptionalInt hostsLevel) {
+      TotalOrderBroadcast broadcast, Log log, PeerFormats peers, Optional<Integer> hostsLevel) {
     this.context = context;
     this.eras = eras;
     this.broadcast = broadcast;
@@ -90,7 +90,7 @@ public final class LogFormatUpgrade {
   /** The hosts of this group have that level. */
   public void onHostsLevel(int level) {
     if (level > hostsLevel.orElseThrow()) {
-      hostsLevel = OptionalInt.of(level);
+      hostsLevel = Optional.of(level);
       tryToRaise();
     }
   }

@@ -20,17 +20,14 @@ final class FirstReads {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final List<LongConsumer> held = new ArrayList<>();
-  private BooleanSupplier timeIsMissing = () -> false;
+  private final BooleanSupplier timeIsMissing;
   private boolean released;
   private long heldSince;
 
-  FirstReads(NodeContext context, TotalOrderBroadcast broadcast) {
+  FirstReads(NodeContext context, TotalOrderBroadcast broadcast, BooleanSupplier timeIsMissing) {
     this.context = context;
     this.broadcast = broadcast;
-  }
-
-  void holdWhile(BooleanSupplier missing) {
-    timeIsMissing = missing;
+    this.timeIsMissing = timeIsMissing;
   }
 
   /** Passes a confirmed index to {@code receiver}, or later a higher one. */

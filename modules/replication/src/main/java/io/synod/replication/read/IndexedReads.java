@@ -1,14 +1,17 @@
 package io.synod.replication.read;
 
 import io.synod.api.effect.Timers;
+import io.synod.api.replication.ReadOutcome;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads whose index is known. Answers each one when the log is applied up to its index. */
 final class IndexedReads {
+  static final String NO_QUORUM = "no quorum answered in time";
   /** How often a blocked read is tried again. More often would take time from other requests. */
   private static final long RETRY_NANOS = 2 * Durations.ROUND_TRIP;
 
@@ -17,6 +20,7 @@ final class IndexedReads {
   private final List<WaitingRead> waiting = new ArrayList<>();
   /** Reads that could be answered, but whose callers have no space for the answer. */
   private final List<WaitingRead> blocked = new ArrayList<>();
+  private final Consumer<WaitingRead> withoutRoom = this::block;
 
   IndexedReads(Timers timers, QueryExecutor queryExecutor) {
     this.timers = timers;
@@ -36,15 +40,14 @@ final class IndexedReads {
   }
 
   private void answer(WaitingRead read) {
-    if (read.then().hasRoom()) {
-      read.then().starts();
-      read.then().accept(queryExecutor.ask(read.query()));
-    } else {
-      if (blocked.isEmpty()) {
-        TimerKind.POLL.after(timers, RETRY_NANOS, this::answerBlocked);
-      }
-      blocked.add(read);
+    queryExecutor.ask(read, withoutRoom);
+  }
+
+  private void block(WaitingRead read) {
+    if (blocked.isEmpty()) {
+      TimerKind.POLL.after(timers, RETRY_NANOS, this::answerBlocked);
     }
+    blocked.add(read);
   }
 
   private void answerBlocked() {
@@ -70,9 +73,12 @@ final class IndexedReads {
     ready.forEach(this::answer);
   }
 
-  /** Moves the overdue reads that wait for the log to {@code late}. */
-  void takeLate(long now, List<WaitingRead> late) {
+  /** Answers the overdue reads that wait for the log. */
+  void expireDeadlines(long now) {
+    List<WaitingRead> late = new ArrayList<>();
     WaitingRead.takeLate(waiting, now, late);
+    late.forEach(read -> read.then().accept(new ReadOutcome.Unavailable(
+        queryExecutor.isHandedOver(read.index()) ? queryExecutor.describeLag() : NO_QUORUM)));
   }
 
   /** Moves the overdue reads that wait for their callers to {@code late}. */
@@ -81,6 +87,6 @@ final class IndexedReads {
   }
 
   boolean isAnyWaiting() {
-    return !waiting.isEmpty() || !blocked.isEmpty();
+    return !waiting.isEmpty() || !blocked.isEmpty() || queryExecutor.isAnyWaiting();
   }
 }

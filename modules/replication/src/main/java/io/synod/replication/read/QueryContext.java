@@ -4,10 +4,9 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.Applier;
-import java.util.function.LongSupplier;
 
-/** The context of a query: the state that is applied here, and the current time. */
-public record QueryContext(Applier applier, LongSupplier now) implements StateMachine.Context {
+/** The context of a query: the state that is applied here, and the time. Machine's thread only. */
+public record QueryContext(Applier applier, long askedMillis) implements StateMachine.Context {
   @Override
   public InstanceId instance() {
     return applier.applied();
@@ -20,7 +19,7 @@ public record QueryContext(Applier applier, LongSupplier now) implements StateMa
 
   @Override
   public long nowMillis() {
-    return now.getAsLong();
+    return Math.max(askedMillis, timeMillis());
   }
 
   @Override

@@ -3,13 +3,17 @@ package io.synod.replication.read;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Calls {@code query()} of the state machine. A read changes nothing, so an error in
@@ -20,45 +24,114 @@ public final class QueryExecutor {
   private static final byte[] EMPTY = new byte[0];
 
   private final NodeContext context;
-  private final StateMachine machine;
-  private final StateMachine.Context now;
-  private final Supplier<InstanceId> applied;
+  private final MachineSide machine;
+  private final LongSupplier nowMillis;
+  private int running;
   private long failures;
   private long notedNanos;
 
-  public QueryExecutor(
-      NodeContext context, StateMachine machine, StateMachine.Context now,
-      Supplier<InstanceId> applied) {
+  public QueryExecutor(NodeContext context, MachineSide machine, LongSupplier nowMillis) {
     this.context = context;
     this.machine = machine;
-    this.now = now;
-    this.applied = applied;
+    this.nowMillis = nowMillis;
   }
 
   InstanceId applied() {
-    return applied.get();
+    return machine.applied();
   }
 
-  ReadOutcome ask(byte[] query) {
-    if (query == null) {
-      return new ReadOutcome.Answer(applied.get(), EMPTY);
+  /** Why a read that has its index is late. */
+  String describeLag() {
+    return machine.calls().describeLag();
+  }
+
+  boolean isHandedOver(long index) {
+    return machine.handed().number() >= index;
+  }
+
+  /** Answers the read, or passes it to {@code withoutRoom} if its caller has none by then. */
+  void ask(WaitingRead read, Consumer<WaitingRead> withoutRoom) {
+    if (read.query() == null) {
+      read.then().accept(new ReadOutcome.Answer(applied(), EMPTY));
+    } else {
+      running++;
+      machine.calls().ask(new Query(read, withoutRoom));
     }
-    byte[] result;
-    try {
-      result = machine.query(now, ByteBuffer.wrap(query));
-    } catch (Throwable e) { // errors too, such as a stack overflow or a full heap
-      if (e instanceof UncheckedIOException io && io.getCause() instanceof StorageException) {
-        throw io;
+  }
+
+  boolean isAnyWaiting() {
+    return running > 0;
+  }
+
+  private final class Query extends Call {
+    private final WaitingRead read;
+    private final Consumer<WaitingRead> withoutRoom;
+    private QueryContext now;
+    private ReadOutcome outcome;
+    private Throwable thrown;
+
+    Query(WaitingRead read, Consumer<WaitingRead> withoutRoom) {
+      this.read = read;
+      this.withoutRoom = withoutRoom;
+    }
+
+    @Override
+    protected String name() {
+      return "query()";
+    }
+
+    @Override
+    protected boolean begin() {
+      if (!read.then().hasRoom()) {
+        running--;
+        withoutRoom.accept(read);
+        return false;
       }
-      return failed(e);
+      read.then().starts();
+      now = new QueryContext(machine.applier(), nowMillis.getAsLong());
+      return true;
     }
-    if (result == null) {
-      result = EMPTY;
+
+    @Override
+    protected void run() {
+      byte[] result;
+      try {
+        result = Objects.requireNonNullElse(
+            now.applier().machine().query(now, ByteBuffer.wrap(read.query())), EMPTY);
+      } catch (Throwable e) { // errors too, such as a stack overflow or a full heap
+        if (e instanceof UncheckedIOException io && io.getCause() instanceof StorageException) {
+          throw io;
+        }
+        thrown = e;
+        return;
+      }
+      int max = now.limits().resultBytes();
+      outcome = result.length <= max ? new ReadOutcome.Answer(now.instance(), result.clone())
+          : new ReadOutcome.Failed("the result of query() has " + result.length
+              + " bytes; the limit is " + max + ": ask for less at a time");
     }
-    int max = now.limits().resultBytes();
-    return result.length <= max ? new ReadOutcome.Answer(applied.get(), result.clone())
-        : new ReadOutcome.Failed("the result of query() has " + result.length
-            + " bytes; the limit is " + max + ": ask for less at a time");
+
+    @Override
+    protected int resultBytes() {
+      return outcome instanceof ReadOutcome.Answer answer ? answer.result().length : 0;
+    }
+
+    @Override
+    protected void end(long usedNanos) {
+      running--;
+      read.then().accept(thrown == null ? outcome : failed(thrown));
+    }
+
+    @Override
+    protected OptionalLong deadline() {
+      return OptionalLong.of(read.deadlineNanos());
+    }
+
+    @Override
+    protected void overdue(String why) {
+      running--;
+      read.then().accept(new ReadOutcome.Unavailable(why));
+    }
   }
 
   /**

@@ -35,13 +35,15 @@ public final class ReadService {
   private final IndexedReads indexed;
   private final FirstReads first;
 
+  /** The {@link FirstReads} of a leader wait while {@code holdsFirstReads}. */
   public ReadService(
       NodeContext context, TotalOrderBroadcast broadcast, QueryExecutor queryExecutor,
-      LeaderForwarder forwarder, PendingCommands.RetransmissionFactory retransmissions) {
+      LeaderForwarder forwarder, PendingCommands.RetransmissionFactory retransmissions,
+      BooleanSupplier holdsFirstReads) {
     this.context = context;
     this.broadcast = broadcast;
     this.indexed = new IndexedReads(context.timers(), queryExecutor);
-    this.first = new FirstReads(context, broadcast);
+    this.first = new FirstReads(context, broadcast, holdsFirstReads);
     // A late answer to a request from before a restart must not match a request of this start.
     long last = context.random().nextLong() >>> 2;
     PrimitiveIterator.OfLong numbers = LongStream.iterate(last + 1, n -> n + 1).iterator();
@@ -53,11 +55,6 @@ public final class ReadService {
         context, broadcast, forwarder,
         new ReadIndexRequests.IndexSource(this::indexUnderLease, LeaseReadIndex::new),
         numbers, indexed, retransmissions);
-  }
-
-  /** See {@link FirstReads}. */
-  public void holdFirstReadsWhile(BooleanSupplier timeIsMissing) {
-    first.holdWhile(timeIsMissing);
   }
 
   private void index(LongConsumer receiver) {
@@ -146,11 +143,10 @@ public final class ReadService {
     late.forEach(read -> read.then().accept(new ReadOutcome.Unavailable(
         "answers to earlier requests were not taken in time: read them, or ask for less at once")));
     late.clear();
-    indexed.takeLate(now, late);
+    indexed.expireDeadlines(now);
     confirmed.takeLate(now, late);
     leased.takeLate(now, late);
-    late.forEach(read -> read.then().accept(
-        new ReadOutcome.Unavailable("no quorum answered in time")));
+    late.forEach(read -> read.then().accept(new ReadOutcome.Unavailable(IndexedReads.NO_QUORUM)));
   }
 
   public boolean isAnyWaiting() {

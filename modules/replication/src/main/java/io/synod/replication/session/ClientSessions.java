@@ -5,8 +5,8 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +17,17 @@ import java.util.Optional;
  * client repeats commands that were applied before, the session table has their results.
  */
 public final class ClientSessions {
-  private final SessionTable table;
-  private final LeaderForwarder forwarder;
-  private final PendingCommands.RetransmissionFactory retransmissions;
+  private static final Outcome TOO_LATE = new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED,
+      "the state machine could not have applied it in time: submit less");
+  private final AppliedSessions sessions;
+  private final Intake intake;
   private final Map<Long, Attached> attached = new LinkedHashMap<>();
   private final int maxWaiting;
   private final long maxWaitingBytes;
   private long waiting;
   private long waitingBytes;
+  /** Whether commands have found no room in the log. New ones must not overtake them. */
+  private boolean isQueueing;
 
   /** Consecutive commands from one message of a client. */
   public record Run(long session, long sequence, long answered, List<byte[]> commands) {}
@@ -34,22 +37,26 @@ public final class ClientSessions {
     private final PendingCommands pendingCommands;
     private SessionListener listener;
     private long countedBytes;
+    private boolean withdraws;
     /** A node that is behind may not know the session yet. */
     private boolean wasOpen;
 
     Attached(long session, long first, SessionListener listener) {
       this.session = session;
       this.listener = listener;
-      this.wasOpen = table.get(session) != null;
-      this.pendingCommands =
-          new PendingCommands(() -> session, first, forwarder::offer, retransmissions);
+      this.wasOpen = applied(session).isPresent();
+      this.pendingCommands = new PendingCommands(() -> session, first, intake);
     }
 
     @Override
     public void answered(long sequence, Outcome outcome) {
       waiting--;
       count();
-      listener.answered(sequence, outcome);
+      tell(sequence, outcome);
+    }
+
+    void tell(long sequence, Outcome outcome) {
+      listener.answered(sequence, withdraws ? outcome : TooLarge.explained(outcome, TOO_LATE));
     }
 
     @Override
@@ -57,9 +64,9 @@ public final class ClientSessions {
       waiting--;
     }
 
-    void add(long sequence, long deadlineNanos, byte[] entry) {
+    void add(PendingCommands.Pending command) {
       waiting++;
-      pendingCommands.add(new PendingCommands.Pending(sequence, entry, deadlineNanos, this));
+      pendingCommands.add(command);
       count();
     }
 
@@ -73,23 +80,21 @@ public final class ClientSessions {
     public void timedOut(long sequence, boolean sent) {
       if (attached.get(session) == this) {
         forget(this); // all later commands wait for this one; the client must try another node
-        listener.refused(sequence, false);
+        listener.refused(sequence, !sent && intake.throttle().cause().isPresent());
       }
     }
   }
 
-  public ClientSessions(
-      NodeContext context, SessionTable table, LeaderForwarder forwarder,
-      PendingCommands.RetransmissionFactory retransmissions) {
-    this.table = table;
-    this.forwarder = forwarder;
-    this.retransmissions = retransmissions;
+  public ClientSessions(NodeContext context, AppliedSessions sessions, Intake intake) {
+    this.sessions = sessions;
+    this.intake = intake;
     this.maxWaiting = context.settings().get(ReplicationSettings.MAX_WAITING);
     this.maxWaitingBytes = context.settings().get(ReplicationSettings.MAX_WAITING_BYTES);
   }
 
   public void submit(Run run, long deadlineNanos, SessionListener listener) {
     Attached client = attach(run, listener);
+    client.withdraws &= !client.pendingCommands.isEmpty();
     for (int i = 0; i < run.commands().size(); i++) {
       long sequence = run.sequence() + i;
       if (sequence < client.pendingCommands.nextSequence()) {
@@ -101,11 +106,13 @@ public final class ClientSessions {
         return;
       }
       if (!answeredFromTable(client, sequence)) {
-        client.add(sequence, deadlineNanos,
-            LogEntry.command(run.session(), sequence, run.answered(), run.commands().get(i)));
+        byte[] command = run.commands().get(i);
+        client.add(intake.admission().of(new PendingCommands.Pending(sequence,
+            LogEntry.command(run.session(), sequence, run.answered(), command), deadlineNanos,
+            client), command));
       }
     }
-    if (forwarder.open()) {
+    if (intake.forwarder().open() && !isQueueing) {
       client.pendingCommands.sendPending();
     }
   }
@@ -119,8 +126,10 @@ public final class ClientSessions {
       return;
     }
     Attached client = attach(new Run(session, sequence, answered, List.of()), listener);
+    client.withdraws = true;
     if (!answeredFromTable(client, sequence)) {
-      client.add(sequence, deadlineNanos, LogEntry.withdrawal(session, sequence, answered));
+      client.add(new PendingCommands.Pending(
+          sequence, LogEntry.withdrawal(session, sequence, answered), deadlineNanos, client));
       client.pendingCommands.sendPending();
     }
   }
@@ -149,14 +158,18 @@ public final class ClientSessions {
    * log entry.
    */
   private boolean answeredFromTable(Attached client, long sequence) {
-    Session session = table.get(client.session);
-    Outcome kept = session == null ? null : session.kept(sequence);
-    if (kept == null || !client.pendingCommands.isEmpty()) {
+    Outcome kept = !client.pendingCommands.isEmpty() ? null
+        : applied(client.session).map(session -> session.kept(sequence)).orElse(null);
+    if (kept == null) {
       return false;
     }
     client.pendingCommands.skip(sequence);
-    client.listener.answered(sequence, kept);
+    client.tell(sequence, kept);
     return true;
+  }
+
+  private Optional<Session> applied(long session) {
+    return sessions.now().map(table -> table.get(session));
   }
 
   /** Returns whether the command was waiting here. */
@@ -171,7 +184,7 @@ public final class ClientSessions {
   /** The table comes from a snapshot now. */
   public void restored() {
     for (Attached client : List.copyOf(attached.values())) {
-      Optional.ofNullable(table.get(client.session)).ifPresent(client.pendingCommands::restored);
+      applied(client.session).ifPresent(client.pendingCommands::restored);
     }
   }
 
@@ -179,7 +192,7 @@ public final class ClientSessions {
     Attached client = attached.get(session);
     if (client != null) {
       forget(client);
-      table.notAppliedFrom(session).ifPresentOrElse(
+      sessions.notAppliedFrom(session).ifPresentOrElse(
           client.listener::expiredBefore, client.listener::expired);
     }
   }
@@ -199,11 +212,11 @@ public final class ClientSessions {
 
   /**
    * Keeps the sessions of connected clients open. If one has ended nevertheless, its client is told
-   * before it sends another command.
+   * before it sends another command. Only between slices.
    */
   public void keepAlive(KeepAlive entries) {
     for (Attached client : List.copyOf(attached.values())) {
-      if (table.get(client.session) != null) {
+      if (applied(client.session).isPresent()) {
         client.wasOpen = true;
         entries.keep(client.session);
       } else if (client.wasOpen) {
@@ -212,12 +225,36 @@ public final class ClientSessions {
     }
   }
 
+  /** Those who have waited longest get the room in the log first. */
   public void sendPending() {
-    for (Attached client : attached.values()) {
-      if (client.pendingCommands.hasUnsent()) {
-        client.pendingCommands.sendPending();
+    isQueueing = false;
+    if (waiting == 0) {
+      return;
+    }
+    for (PendingCommands commands : withUnsent()) {
+      commands.sendPending();
+      isQueueing |= commands.hasUnsent();
+    }
+  }
+
+  /** The same for those whose next command has an earlier deadline. */
+  public void sendBefore(long deadlineNanos) {
+    for (PendingCommands commands : withUnsent()) {
+      if (commands.firstUnsentDeadline() - deadlineNanos < 0) {
+        commands.sendPending();
       }
     }
+  }
+
+  private List<PendingCommands> withUnsent() {
+    List<PendingCommands> found = new ArrayList<>();
+    for (Attached client : attached.values()) {
+      if (client.pendingCommands.hasUnsent()) {
+        found.add(client.pendingCommands);
+      }
+    }
+    found.sort((a, b) -> Long.signum(a.firstUnsentDeadline() - b.firstUnsentDeadline()));
+    return found;
   }
 
   public void sendAgain() {

@@ -18,7 +18,7 @@ import java.util.function.IntSupplier;
  */
 record Fence(BooleanSupplier lasts, IntSupplier level, LeaderForwarder forwarder)
     implements PendingCommands.Route {
-  private static final Outcome ENDED = new Outcome.Rejected(Outcome.Rejected.Reason.CLOSED,
+  static final Outcome ENDED = new Outcome.Rejected(Outcome.Rejected.Reason.CLOSED,
       "this node does not lead with that fencing token: end the task that has got it");
 
   /** A new log is about to get its level, and cannot take a withdrawal before. */
@@ -41,11 +41,5 @@ record Fence(BooleanSupplier lasts, IntSupplier level, LeaderForwarder forwarder
   public boolean send(byte[] entry) {
     return lasts.getAsBoolean() ? forwarder.offerFenced(entry)
         : forwarder.offer(LogEntry.withdrawal(entry));
-  }
-
-  /** The log words a withdrawal as a command that is too large. */
-  static Outcome explained(Outcome outcome) {
-    return outcome instanceof Outcome.Rejected rejected
-        && rejected.reason() == Outcome.Rejected.Reason.TOO_LARGE ? ENDED : outcome;
   }
 }

@@ -6,13 +6,11 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /**
  * The session of the embedding program, with its unfinished commands. It is opened with the first
@@ -23,10 +21,10 @@ public final class OwnSession {
   public static final long NO_SESSION = -1;
 
   private final NodeContext context;
-  private final SessionTable table;
+  private final AppliedSessions sessions;
   private final PendingSessions openings;
   private final PendingCommands commands;
-  private final LeaderForwarder forwarder;
+  private final Intake intake;
   private final int maxCommand;
   private final long requestTimeoutNanos;
   private final int maxWaiting;
@@ -37,14 +35,13 @@ public final class OwnSession {
   private OptionalLong deadline = OptionalLong.empty();
 
   public OwnSession(
-      NodeContext context, SessionTable table, PendingSessions openings, LeaderForwarder forwarder,
-      PendingCommands.RetransmissionFactory retransmissions) {
+      NodeContext context, AppliedSessions sessions, PendingSessions openings, Intake intake) {
     Settings settings = context.settings();
     this.context = context;
-    this.table = table;
+    this.sessions = sessions;
     this.openings = openings;
-    this.forwarder = forwarder;
-    this.commands = new PendingCommands(() -> number, 1, forwarder::offer, retransmissions);
+    this.intake = intake;
+    this.commands = new PendingCommands(() -> number, 1, intake);
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
     this.maxWaiting = settings.get(ReplicationSettings.MAX_WAITING);
@@ -75,19 +72,20 @@ public final class OwnSession {
   }
 
   /** Takes a command with a {@link Fence}. */
-  public void addFenced(
-      BooleanSupplier lasts, IntSupplier level, byte[] command, Consumer<Outcome> then) {
-    Fence fence = new Fence(lasts, level, forwarder);
+  public void addFenced(BooleanSupplier lasts, byte[] command, Consumer<Outcome> then) {
+    Fence fence = new Fence(lasts, intake.level(), intake.forwarder());
     fence.rejection().ifPresentOrElse(then, () -> {
-      commands.add(unnumbered(command, outcome -> then.accept(Fence.explained(outcome))).by(fence));
+      commands.add(unnumbered(
+          command, outcome -> then.accept(TooLarge.explained(outcome, Fence.ENDED))).by(fence));
       openIfNeeded();
     });
   }
 
   private PendingCommands.Pending unnumbered(byte[] command, Consumer<Outcome> then) {
     deadline = deadline.isPresent() ? deadline : OptionalLong.of(deadline());
-    return new PendingCommands.Pending(
-        0, LogEntry.command(NO_SESSION, 0, 0, command), deadline.getAsLong(), new Waiter(then));
+    return intake.admission().of(new PendingCommands.Pending(0,
+        LogEntry.command(NO_SESSION, 0, 0, command), deadline.getAsLong(),
+        new Waiter(then, intake)), command);
   }
 
   private long deadline() {
@@ -105,16 +103,22 @@ public final class OwnSession {
     }
   }
 
-  /** After a turn, or a call of the state machine. */
+  /** After a turn. */
   public void timeHasPassed() {
     deadline = OptionalLong.empty();
+  }
+
+  public OptionalLong firstUnsentDeadline() {
+    return commands.hasUnsent()
+        ? OptionalLong.of(commands.firstUnsentDeadline()) : OptionalLong.empty();
   }
 
   public void sendPending() {
     if (!commands.hasUnsent()) {
       return;
     }
-    if (number != NO_SESSION && table.get(number) == null) {
+    if (number != NO_SESSION
+        && sessions.now().filter(table -> table.get(number) == null).isPresent()) {
       expired(number);
     }
     if (number == NO_SESSION) {
@@ -144,15 +148,24 @@ public final class OwnSession {
 
   /** The table comes from a snapshot now. */
   public void restored() {
-    timeHasPassed();
-    Optional.ofNullable(table.get(number)).ifPresent(commands::restored);
+    sessions.now().map(table -> table.get(number)).ifPresent(commands::restored);
   }
 
   public void expired(long session) {
     if (session == number) {
       number = NO_SESSION;
-      commands.expired(table.notAppliedFrom(session).orElse(Long.MAX_VALUE));
+      commands.expired(sessions.notAppliedFrom(session).orElse(Long.MAX_VALUE));
     }
+  }
+
+  /** Whether a caller waits for a command. */
+  public boolean isAwaited() {
+    return commands.isAwaited();
+  }
+
+  /** The node stops, so a command that has not entered the log never will. */
+  public void rejectUnsent() {
+    commands.rejectUnsent(new Outcome.Rejected(Reason.CLOSED, "the node is stopped"));
   }
 
   public long waitingBytes() {
@@ -163,7 +176,7 @@ public final class OwnSession {
     return commands.size();
   }
 
-  private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {
+  private record Waiter(Consumer<Outcome> then, Intake intake) implements PendingCommands.Waiter {
     @Override
     public void answered(long sequence, Outcome outcome) {
       then.accept(outcome);
@@ -176,9 +189,8 @@ public final class OwnSession {
 
     @Override
     public void timedOut(long sequence, boolean sent) {
-      then.accept(sent
-          ? new Outcome.Indeterminate("no quorum answered in time")
-          : new Outcome.Rejected(Reason.UNAVAILABLE, "no leader could be reached in time"));
+      then.accept(!sent ? intake.rejection() : new Outcome.Indeterminate(
+          intake.throttle().cause().orElse("no quorum answered in time")));
     }
   }
 }

@@ -1,24 +1,27 @@
 package io.synod.replication.session;
 
+import io.synod.api.format.Feature;
 import io.synod.api.replication.Outcome;
 import io.synod.peers.retransmission.Retransmission;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Throttle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The commands of one session that this node has accepted and that are not decided yet, in order.
- * If sent commands are not decided for some time, all of them are sent again.
+ * They enter the log as the {@link Throttle} allows. If sent commands are not decided for some
+ * time, all of them are sent again.
  */
 public final class PendingCommands {
   private final ArrayDeque<Pending> sent = new ArrayDeque<>();
   private final ArrayDeque<Pending> unsent = new ArrayDeque<>();
   private final LongSupplier session;
-  private final Predicate<byte[]> sender;
+  private final Intake intake;
   private final Retransmission retransmission;
   private long last;
   private long bytes;
@@ -44,8 +47,10 @@ public final class PendingCommands {
    * first time; a client numbers its commands itself.
    */
   public static final class Pending {
-    private final byte[] entry;
+    private final int size;
     private final long deadlineNanos;
+    private byte[] entry;
+    private Stage stage = Stage.ADMITTED;
     private long sequence;
     private Waiter waiter;
     /** Null for the usual one. */
@@ -54,6 +59,7 @@ public final class PendingCommands {
     public Pending(long sequence, byte[] entry, long deadlineNanos, Waiter waiter) {
       this.sequence = sequence;
       this.entry = entry;
+      this.size = entry.length;
       this.deadlineNanos = deadlineNanos;
       this.waiter = waiter;
     }
@@ -62,6 +68,29 @@ public final class PendingCommands {
       route = other;
       return this;
     }
+
+    long deadlineNanos() {
+      return deadlineNanos;
+    }
+
+    void awaitAdmission() {
+      stage = Stage.NEW;
+    }
+
+    /** {@code other} is null if the bytes stay. */
+    void admitted(byte[] other) {
+      stage = Stage.ADMITTED;
+      entry = other == null ? entry : LogEntry.withPayload(entry, other);
+    }
+  }
+
+  private enum Stage {
+    NEW,
+    ADMITTED,
+    /** It counts for the throttle. */
+    ENTERED,
+    /** A client's command was too late. Its withdrawal keeps the session free of gaps. */
+    WITHDRAWN
   }
 
   /** The way of a command that does not go to whichever node leads. */
@@ -77,13 +106,11 @@ public final class PendingCommands {
     Retransmission create(Runnable resend);
   }
 
-  PendingCommands(
-      LongSupplier session, long firstSequence, Predicate<byte[]> sender,
-      RetransmissionFactory retransmissions) {
+  PendingCommands(LongSupplier session, long firstSequence, Intake intake) {
     this.session = session;
     this.last = firstSequence - 1;
-    this.sender = sender;
-    this.retransmission = retransmissions.create(this::again);
+    this.intake = intake;
+    this.retransmission = intake.retransmissions().create(this::again);
   }
 
   boolean isEmpty() {
@@ -104,6 +131,11 @@ public final class PendingCommands {
     return !unsent.isEmpty();
   }
 
+  /** Sessions get the room in the log in the order of this time. There must be such a command. */
+  long firstUnsentDeadline() {
+    return unsent.element().deadlineNanos;
+  }
+
   /** For a client's session: the sequence that the next command must have. */
   long nextSequence() {
     return last + 1;
@@ -118,7 +150,7 @@ public final class PendingCommands {
     if (pending.sequence != 0) {
       last = pending.sequence;
     }
-    bytes += pending.entry.length;
+    bytes += pending.size;
     unsent.add(pending);
   }
 
@@ -129,17 +161,15 @@ public final class PendingCommands {
 
   /** Sends the waiting commands in order, as long as the leader accepts them. */
   void sendPending() {
-    while (!unsent.isEmpty()) {
+    if (!unsent.isEmpty()) {
+      intake.throttle().review();
+    }
+    while (!unsent.isEmpty() && mayEnter(unsent.peek())) {
       Pending pending = unsent.peek();
-      if (pending.sequence == 0) {
-        if (pending.route != null && !pending.route.isOpen()) {
-          break;
-        }
-        pending.sequence = ++last;
-        long first = sent.isEmpty() ? pending.sequence : sent.peek().sequence;
-        LogEntry.number(pending.entry, session.getAsLong(), pending.sequence, first);
+      if (pending.stage == Stage.ADMITTED && !enter(pending)) {
+        continue;
       }
-      if (pending.route == null ? !sender.test(pending.entry)
+      if (pending.route == null ? !intake.forwarder().offer(pending.entry)
           : !pending.route.send(pending.entry)) {
         break;
       }
@@ -148,6 +178,34 @@ public final class PendingCommands {
     if (!sent.isEmpty()) {
       retransmission.start();
     }
+  }
+
+  private boolean mayEnter(Pending pending) {
+    return pending.stage == Stage.ADMITTED
+        ? intake.throttle().hasRoom() && (pending.route == null || pending.route.isOpen())
+        : pending.stage != Stage.NEW;
+  }
+
+  /** Returns false if it has rejected and removed the command, which is the first unsent one. */
+  private boolean enter(Pending pending) {
+    boolean isLate = intake.throttle().isTooLate(pending.deadlineNanos);
+    if (isLate && pending.sequence == 0) {
+      unsent.remove();
+      bytes -= pending.size;
+      timeOut(pending);
+      return false;
+    } else if (isLate && Feature.WITHDRAWALS.isIn(intake.level().getAsInt())) {
+      pending.entry = LogEntry.withdrawal(pending.entry);
+      pending.stage = Stage.WITHDRAWN;
+      return true;
+    } else if (pending.sequence == 0) {
+      pending.sequence = ++last;
+      long first = sent.isEmpty() ? pending.sequence : sent.peek().sequence;
+      LogEntry.number(pending.entry, session.getAsLong(), pending.sequence, first);
+    }
+    pending.stage = Stage.ENTERED;
+    intake.throttle().entered(pending.size);
+    return true;
   }
 
   /** Puts all commands that were sent but not decided back at the front of the queue. */
@@ -173,7 +231,10 @@ public final class PendingCommands {
       return false;
     }
     queue.poll();
-    bytes -= head.entry.length;
+    bytes -= head.size;
+    if (head.stage == Stage.ENTERED) {
+      intake.throttle().answered(head.size);
+    }
     if (isEmpty()) {
       retransmission.stop();
     } else {
@@ -216,7 +277,7 @@ public final class PendingCommands {
       late.add(pending);
       if (pending.sequence == 0) {
         waiting.remove();
-        bytes -= pending.entry.length;
+        bytes -= pending.size;
       }
     }
     late.forEach(PendingCommands::timeOut);
@@ -226,7 +287,7 @@ public final class PendingCommands {
     Waiter waiter = pending.waiter;
     if (waiter != null) {
       pending.waiter = null;
-      waiter.timedOut(pending.sequence, pending.sequence != 0);
+      waiter.timedOut(pending.sequence, pending.stage == Stage.ENTERED);
     }
   }
 
@@ -243,6 +304,8 @@ public final class PendingCommands {
     for (Pending pending : all) {
       if (pending.waiter != null && pending.sequence != 0 && pending.sequence < notAppliedFrom) {
         unknown.add(pending);
+      } else if (pending.waiter != null && pending.sequence == 0) {
+        add(pending);
       } else if (pending.waiter != null) {
         // A copy, because the entry with the old number may still wait in a queue.
         add(new Pending(0, pending.entry.clone(), pending.deadlineNanos, pending.waiter)
@@ -252,10 +315,27 @@ public final class PendingCommands {
     unknown.forEach(pending -> pending.waiter.expired(pending.sequence));
   }
 
+  /** The node stops. Rejects the commands of its own session that have not entered the log. */
+  void rejectUnsent(Outcome rejection) {
+    List<Pending> all = unsent.stream().filter(pending -> pending.sequence == 0).toList();
+    unsent.removeIf(pending -> pending.sequence == 0);
+    for (Pending pending : all) {
+      bytes -= pending.size;
+      pending.waiter.answered(0, rejection);
+    }
+  }
+
+  /** Whether a caller waits for a command. */
+  boolean isAwaited() {
+    return Stream.concat(sent.stream(), unsent.stream()).anyMatch(each -> each.waiter != null);
+  }
+
   /** Removes all commands without calling their waiters; returns their number. */
   int drop() {
     int dropped = sent.size() + unsent.size();
     retransmission.stop();
+    Stream.concat(sent.stream(), unsent.stream()).filter(each -> each.stage == Stage.ENTERED)
+        .forEach(each -> intake.throttle().dropped(each.size));
     sent.clear();
     unsent.clear();
     bytes = 0;

@@ -7,12 +7,13 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.peers.timing.Schedule;
-import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -29,7 +30,7 @@ final class ComparisonSchedule {
   private static final long NANOS_PER_BYTE = 20;
 
   private final NodeContext context;
-  private final Applier applier;
+  private final MachineSide machine;
   private final StateVerifier verifier;
   private final OwnHashes own;
   private final Snapshots snapshots;
@@ -43,38 +44,40 @@ final class ComparisonSchedule {
   private InstanceId compared = InstanceId.NONE;
   private List<NodeId> replicas = List.of();
   private long lastNanos;
-  private ComparisonBudget budget;
+  private final ComparisonBudget budget;
   /** A leader pays before it asks, so that the groups of a host do not spend the same time. */
   private boolean isPaid;
-  private boolean isInHost;
+  /** Only commands then cause comparisons, because the restart of a host wakes all its groups. */
+  private final boolean isInHost;
   private Map<NodeId, String> lastMissing = new TreeMap<>();
 
   /** Why to compare, apart from commands; the most urgent one is last. */
   private enum Reason { NONE, NEW_STATE, RESULTS_DIFFER, MAY_BE_REPAIRED }
 
-  ComparisonSchedule(NodeContext context, Applier applier, StateVerifier verifier, OwnHashes own,
-      Snapshots snapshots, Supplier<Collection<NodeId>> members) {
+  ComparisonSchedule(NodeContext context, MachineSide machine, StateVerifier verifier,
+      OwnHashes own, Snapshots snapshots, Supplier<Collection<NodeId>> members,
+      Optional<ComparisonBudget> ofHost) {
     this.context = context;
-    this.applier = applier;
+    this.machine = machine;
     this.verifier = verifier;
     this.own = own;
     this.snapshots = snapshots;
     this.members = members;
     this.everyNanos = context.settings().nanos(ReplicationSettings.VERIFY_EVERY);
     this.isFixed = context.settings().has(ReplicationSettings.VERIFY_EVERY);
-    this.budget = new ComparisonBudget(context.clock()::nanos);
+    this.budget = ofHost.orElseGet(() -> new ComparisonBudget(context.clock()::nanos));
+    this.isInHost = ofHost.isPresent();
   }
 
   void start() {
-    startedAfter = applier.lastCommand();
+    startedAfter = machine.state().lastCommand();
     reason = startedAfter.equals(InstanceId.NONE) ? Reason.NONE : Reason.NEW_STATE;
     lastNanos = now();
   }
 
-  /** Only commands then cause comparisons, because the restart of a host wakes all its groups. */
-  void runsInHost(ComparisonBudget shared) {
-    budget = shared;
-    isInHost = true;
+  /** Whether states are compared without an operator. */
+  boolean isOn() {
+    return everyNanos > 0;
   }
 
   boolean isInHost() {
@@ -104,7 +107,7 @@ final class ComparisonSchedule {
   /** An entry of the log has begun a comparison. */
   void begun() {
     reason = Reason.NONE;
-    compared = applier.instance();
+    compared = machine.applied();
     replicas = List.copyOf(members.get());
     lastNanos = now();
     if (!isPaid) {
@@ -122,7 +125,11 @@ final class ComparisonSchedule {
 
   /** The group is about to quiesce, so this may be the last chance for long. */
   void beforeRest() {
-    compareIf(!isFixed && hasChanged());
+    boolean isDue = !isFixed && hasChanged();
+    compareIf(isDue);
+    if (isDue && own.isAsking() && own.mayBeOffered()) { // there may be no further round
+      own.whenKnown(any -> beforeRest());
+    }
   }
 
   /** After a failure the reason stays, and the status says why the log stands still. */
@@ -152,7 +159,7 @@ final class ComparisonSchedule {
   }
 
   private boolean hasChanged() {
-    InstanceId command = applier.lastCommand();
+    InstanceId command = machine.state().lastCommand();
     return startedAfter.before(command) && !command.before(compared) || hasLostMember();
   }
 

@@ -5,12 +5,17 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateComparison.Hash;
+import io.synod.api.storage.ContentHash;
+import io.synod.api.storage.ContentHash.Part;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The answers of the replicas about their states in one instance. Loop thread only. */
 final class HashCollection {
@@ -23,6 +28,10 @@ final class HashCollection {
   private final SortedMap<NodeId, Awaited> awaited = new TreeMap<>();
   private final SortedMap<NodeId, Hash> hashes = new TreeMap<>();
   private final SortedMap<NodeId, String> missing = new TreeMap<>();
+  /** By the version of the application and the name: the first answer for each part. */
+  private final Map<String, Map<String, Part>> firstParts = new TreeMap<>();
+  private final Set<String> differingParts = new TreeSet<>();
+  private final Set<String> reorderedParts = new TreeSet<>();
 
   /** A replica that counts as missing, for this reason, unless it says more before the deadline. */
   private record Awaited(long deadline, String reason) {}
@@ -48,9 +57,23 @@ final class HashCollection {
       case BEHIND -> awaited.put(
           from, new Awaited(before.deadline, "it has not applied that instance yet"));
       case HASHING -> hashing(from, now);
-      case DONE -> hashes.put(from, new Hash(answer.version(), answer.text()));
+      case DONE -> done(from, answer);
       default -> missing.put(from, answer.text());
     }
+  }
+
+  private void done(NodeId replica, StateHash answer) {
+    hashes.put(replica, new Hash(answer.version(), ContentHash.hashIn(answer.text())));
+    Map<String, Part> known = firstParts.computeIfAbsent(answer.version(), any -> new TreeMap<>());
+    for (Part part : ContentHash.partsIn(answer.text())) {
+      Part first = known.computeIfAbsent(part.name(), any -> part);
+      if (first.content() != part.content()) {
+        differingParts.add(part.name());
+      } else if (first.order() != part.order()) {
+        reorderedParts.add(part.name());
+      }
+    }
+    reorderedParts.removeAll(differingParts);
   }
 
   private void hashing(NodeId replica, long now) {
@@ -68,7 +91,8 @@ final class HashCollection {
         missing.put(replica, awaited.remove(replica).reason);
       }
     }
-    return awaited.isEmpty() ? Optional.of(new StateComparison(instance, hashes, missing))
+    return awaited.isEmpty() ? Optional.of(new StateComparison(
+        instance, hashes, missing, List.copyOf(differingParts), List.copyOf(reorderedParts)))
         : Optional.empty();
   }
 }

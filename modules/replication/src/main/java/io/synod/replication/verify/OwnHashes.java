@@ -7,12 +7,13 @@ import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.LogicalState;
-import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Computes the hashes of this replica's state, and keeps the last ones for peers that ask. They are
@@ -25,35 +26,63 @@ final class OwnHashes {
   private static final int KEPT = 64;
 
   private final NodeContext context;
-  private final StateMachine machine;
-  private final Applier applier;
+  private final MachineSide machine;
   private final Snapshots snapshots;
   private final TreeMap<InstanceId, StateHash> hashes = new TreeMap<>();
+  /** The machine's thread reads it, and may see a hash that has just ended. */
   private int running;
+  /** Machine's thread only. */
+  private InstanceId viewed = InstanceId.NONE;
   private long lastNanos;
   private long earlierNanos;
   private boolean wasOffered;
+  private boolean wasAsked;
+  private boolean isAsking;
   private boolean warnedOfHeap;
 
-  OwnHashes(NodeContext context, Applier applier, Snapshots snapshots) {
+  OwnHashes(NodeContext context, MachineSide machine, Snapshots snapshots) {
     this.context = context;
-    this.machine = applier.machine();
-    this.applier = applier;
+    this.machine = machine;
     this.snapshots = snapshots;
   }
 
-  /** Whether the state machine has a logical state. Without one, an entry would be useless. */
+  /**
+   * Whether the state machine has a logical state. Without one, an entry would be useless. If it
+   * had none, it is asked again for the next call.
+   */
   boolean areOffered() {
-    if (!wasOffered) {
-      try {
-        Optional<LogicalState> state = machine.logicalState(applier);
-        wasOffered = state.isPresent();
-        state.ifPresent(view -> view.content().release());
-      } catch (Throwable thrown) { // the comparison reports it
-        wasOffered = true;
-      }
+    if (!wasOffered && !isAsking) {
+      isAsking = true;
+      whenKnown(any -> isAsking = false);
     }
     return wasOffered;
+  }
+
+  /** Whether the state machine has not answered that question yet. */
+  boolean mayBeOffered() {
+    return !wasAsked;
+  }
+
+  boolean isAsking() {
+    return isAsking;
+  }
+
+  void whenKnown(Consumer<Boolean> then) {
+    Consumer<Boolean> answered = answer -> {
+      wasAsked = true;
+      wasOffered |= answer;
+      then.accept(wasOffered);
+    };
+    machine.calls().tryTo("logicalState()", () -> {
+      Optional<LogicalState> state = view();
+      state.ifPresent(view -> view.content().release());
+      return state.isPresent();
+    }, answered, thrown -> answered.accept(true)); // the comparison reports the failure
+  }
+
+  private Optional<LogicalState> view() {
+    Applier applier = machine.applier();
+    return Objects.requireNonNull(applier.machine().logicalState(applier), "it returned null");
   }
 
   /** How long a hash takes with its view. A single slow one may have waited, or loaded classes. */
@@ -61,26 +90,33 @@ final class OwnHashes {
     return Math.min(lastNanos, earlierNanos);
   }
 
-  /** Hashes the present state. Of several entries in one instance, the first one counts. */
+  /**
+   * On the machine's thread: begins to hash the present state. Of several entries in one instance,
+   * the first one counts.
+   */
   void begin() {
-    InstanceId at = applier.instance();
-    if (hashes.containsKey(at)) {
-      return;
-    } else if (running >= MAX_RUNNING) {
-      keep(none(at, "it is still computing " + running + " earlier hashes"));
+    InstanceId at = machine.applier().instance();
+    if (at.equals(viewed)) {
       return;
     }
-    earlierNanos = lastNanos;
+    viewed = at;
+    if (running >= MAX_RUNNING) {
+      machine.later(
+          () -> keep(none(at, "it is still computing " + MAX_RUNNING + " earlier hashes")));
+      return;
+    }
     long began = context.clock().nanos();
-    Optional<LogicalState> state;
     try {
-      state = Objects.requireNonNull(machine.logicalState(applier), "it returned null");
+      Optional<LogicalState> state = view();
+      machine.later(() -> viewed(at, state, began));
     } catch (Throwable thrown) { // user code may throw anything
-      keep(failed(at, "logicalState()", thrown));
-      return;
-    } finally {
-      lastNanos = context.clock().nanos() - began;
+      machine.later(() -> keep(failed(at, "logicalState()", thrown)));
     }
+  }
+
+  private void viewed(InstanceId at, Optional<LogicalState> state, long began) {
+    earlierNanos = lastNanos;
+    lastNanos = context.clock().nanos() - began;
     state.ifPresentOrElse(view -> hash(at, view, began),
         () -> keep(none(at, "its state machine does not implement logicalState()")));
   }
@@ -108,11 +144,11 @@ final class OwnHashes {
     lastNanos = context.clock().nanos() - began;
     running--;
     keep(result);
-    try {
+    String name = "release() of the logical state";
+    machine.calls().tryTo(name, () -> {
       state.content().release();
-    } catch (Throwable thrown) { // as above
-      context.log().warn(UserCode.threw("release() of the logical state", thrown));
-    }
+      return state;
+    }, any -> {}, thrown -> context.log().warn(UserCode.threw(name, thrown)));
   }
 
   private void keep(StateHash hash) {
@@ -125,7 +161,7 @@ final class OwnHashes {
 
   /** What this replica can say about its state in that instance. */
   StateHash at(InstanceId instance) {
-    return hashes.getOrDefault(instance, applier.applied().before(instance)
+    return hashes.getOrDefault(instance, machine.applied().before(instance)
         ? new StateHash(instance, HashStatus.BEHIND, "", "")
         : none(instance, "it has restarted or caught up with a snapshot meanwhile"));
   }

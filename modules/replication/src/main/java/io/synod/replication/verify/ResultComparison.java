@@ -6,9 +6,11 @@ import io.synod.api.message.ReplicationMessage.ResultSum;
 import io.synod.api.message.ReplicationMessage.ResultsMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.apply.ResultHashes;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,6 +69,11 @@ final class ResultComparison {
   }
 
   void onMessage(NodeId from, ResultsMessage message) {
+    if (message instanceof RequestResults request) { // also of a leader that this node joins
+      context.effects().sendNow(from, sum());
+      context.effects().sendNow(from, own.after(request.after()));
+      states.resultsDiffer(request.upTo());
+    }
     if (!isCompared(from)) {
       return;
     }
@@ -79,9 +86,6 @@ final class ResultComparison {
       }
       peer.add(sum);
       search(from, peer);
-    } else if (message instanceof RequestResults request) {
-      context.effects().sendNow(from, own.after(request.after()));
-      states.resultsDiffer(request.upTo());
     } else if (message instanceof ResultList list && peer != null && peer.search(list)) {
       search(from, peer);
       if (peer.question().isEmpty()) {
@@ -100,6 +104,16 @@ final class ResultComparison {
   private Optional<String> described(NodeId peer) {
     return peers.get(peer).difference()
         .map(where -> "the results of " + context.self() + " and " + peer + " differ, " + where);
+  }
+
+  /** Begins to compare the results that are kept. */
+  ResultAudit audit(NodeId peer, FailureDetector detector) {
+    return new ResultAudit(context, detector, own, peer);
+  }
+
+  /** The peers that have had another result than this replica. */
+  List<NodeId> differing() {
+    return peers.keySet().stream().filter(id -> peers.get(id).difference().isPresent()).toList();
   }
 
   /** Lasts until one of the two replicas restarts, is rebuilt, or leaves. */

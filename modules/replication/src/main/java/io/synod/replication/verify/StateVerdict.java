@@ -1,16 +1,18 @@
 package io.synod.replication.verify;
 
-import io.synod.api.effect.PluginRecords;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateComparison.Hash;
 import io.synod.api.replication.StateComparison.Verdict;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What the comparisons of states have shown. It is stored, because a restart repairs no snapshot.
@@ -22,32 +24,35 @@ final class StateVerdict {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final NodeContext context;
-  private final PluginRecords records;
+  private final TextRecords records;
+  private final Predicate<NodeId> isVoter;
+  /** The peers whose last hash was not that of this replica, and not that of a majority. */
+  private final Set<NodeId> unlike = new TreeSet<>();
+  private final Set<NodeId> outvoted = new TreeSet<>();
   private Optional<String> difference = Optional.empty();
   private List<NodeId> differing = List.of();
+  /** Not stored: it restricts nothing, and a comparison follows each restart. */
+  private Optional<String> otherOrders = Optional.empty();
   /** Snapshots of this replica before that instance may have a state that a majority has not. */
   private long soundFrom;
   /** A comparison up to this instance that ends late is outdated. */
   private InstanceId judged = InstanceId.NONE;
 
-  StateVerdict(NodeContext context, PluginRecords records) {
+  StateVerdict(NodeContext context, TextRecords records, Predicate<NodeId> isVoter) {
+    this.isVoter = isVoter;
     this.context = context;
     this.records = records;
   }
 
   /** The journal is replayed. */
   void start() {
-    difference = read(DIFFERENCE);
-    soundFrom = read(SOUND_FROM).map(Long::parseLong).orElse(0L);
-  }
-
-  private Optional<String> read(String key) {
-    return records.get(key).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    difference = records.read(DIFFERENCE);
+    soundFrom = records.read(SOUND_FROM).map(Long::parseLong).orElse(0L);
   }
 
   private void write(String key, String text) {
-    records.put(key, text.getBytes(StandardCharsets.UTF_8));
-    context.effects().afterSync(() -> {}); // an idle node would not force it
+    records.put(key, text);
+    records.force();
   }
 
   void add(StateComparison result) {
@@ -55,6 +60,11 @@ final class StateVerdict {
       return;
     }
     judged = result.instance();
+    if (!result.reorderedParts().isEmpty()) {
+      otherOrders = Optional.of(result.describeOrders());
+    } else if (result.verdict() == Verdict.EQUAL) {
+      otherOrders = Optional.empty();
+    }
     if (result.verdict() == Verdict.EQUAL) {
       forgetDifference();
     } else if (result.verdict() == Verdict.DIFFERENT && !result.differing().equals(differing)) {
@@ -65,16 +75,39 @@ final class StateVerdict {
     Optional.ofNullable(result.hashes().get(context.self())).ifPresent(own -> judge(own, result));
   }
 
+  /** The replicas that have another hash than that one, and the same version. */
+  static List<NodeId> unlike(NodeId replica, StateComparison result) {
+    Hash its = result.hashes().get(replica);
+    return result.hashes().entrySet().stream().filter(other -> its != null
+            && other.getValue().version().equals(its.version()) && !other.getValue().equals(its))
+        .map(Map.Entry::getKey).toList();
+  }
+
   /** Replicas without a hash, or with another version, might all agree with this one. */
+  private static Optional<Hash> majority(
+      Hash own, StateComparison result, Predicate<NodeId> counts) {
+    List<Hash> hashes =
+        result.hashes().keySet().stream().filter(counts).map(result.hashes()::get).toList();
+    long replicas = hashes.size() + result.missing().keySet().stream().filter(counts).count();
+    return hashes.stream().filter(hash -> hash.version().equals(own.version())
+        && 2L * Collections.frequency(hashes, hash) > replicas).findFirst();
+  }
+
+  /** Learners only decide a tie: a goal may have added more of them than there are voters. */
   private void judge(Hash own, StateComparison result) {
-    int replicas = result.hashes().size() + result.missing().size();
-    List<Hash> comparable = result.hashes().values().stream()
-        .filter(hash -> hash.version().equals(own.version())).toList();
-    Optional<Hash> majority = comparable.stream()
-        .filter(hash -> 2 * Collections.frequency(comparable, hash) > replicas).findFirst();
+    Optional<Hash> majority =
+        majority(own, result, isVoter).or(() -> majority(own, result, any -> true));
+    unlike.retainAll(result.missing().keySet());
+    unlike.addAll(unlike(context.self(), result));
+    outvoted.retainAll(result.missing().keySet());
+    result.hashes().forEach((id, hash) -> majority
+        .filter(most -> most.version().equals(hash.version()) && !most.equals(hash))
+        .ifPresent(most -> outvoted.add(id)));
+    boolean allCompared = result.missing().isEmpty()
+        && result.hashes().values().stream().allMatch(hash -> hash.version().equals(own.version()));
     if (majority.isPresent() && !majority.get().equals(own)) {
       setSoundFrom(NEVER);
-    } else if (isOutvoted() && (majority.isPresent() || comparable.size() == replicas)) {
+    } else if (isOutvoted() && (majority.isPresent() || allCompared)) {
       setSoundFrom(result.instance().number());
     }
   }
@@ -87,6 +120,7 @@ final class StateVerdict {
   /** The snapshot of a peer has replaced the state. */
   void replaced(InstanceId snapshot) {
     judged = InstanceId.max(judged, snapshot);
+    unlike.clear();
     if (isOutvoted()) {
       setSoundFrom(snapshot.number());
     }
@@ -103,13 +137,30 @@ final class StateVerdict {
     return soundFrom == NEVER;
   }
 
+  boolean isOutvoted(NodeId replica) {
+    return replica.equals(context.self()) ? isOutvoted() : outvoted.contains(replica);
+  }
+
+  /** Another comparison has shown that these have the state of this replica now. */
+  void foundAlike(Set<NodeId> peers) {
+    unlike.removeAll(peers);
+  }
+
+  Set<NodeId> unlike() {
+    return unlike;
+  }
+
   boolean isSound(InstanceId snapshot) {
     return snapshot.number() >= soundFrom;
   }
 
   /** The difference, until a comparison finds all states equal. */
   Optional<String> warning() {
-    return difference.map(text -> !isOutvoted() ? text : text + ". This replica gives no snapshot"
-        + " and no backup until 'synod rebuild' has replaced its state");
+    return difference.map(text -> !isOutvoted() ? text : text + ". While this replica is in the"
+        + " minority, it does not lead, and only 'synod rebuild' copies its state to a peer");
+  }
+
+  Optional<String> warningOfOrders() {
+    return otherOrders;
   }
 }

@@ -67,7 +67,7 @@ class ApplierTest {
       public void expired(long session) {
         reported.add("expired " + session);
       }
-    }, 300_000);
+    }, 300_000, () -> false);
   }
 
   /** As a node asks that has applied all there is. */
@@ -475,10 +475,10 @@ class ApplierTest {
     deliver(1, LogEntry.cluster(new ClusterId(5)), LogEntry.format(4),
         LogEntry.cluster(new ClusterId(6)), LogEntry.cluster(new ClusterId(7)));
     restore(state());
-    assertThat(applier.cluster()).isEqualTo(new ClusterId(6));
+    assertThat(applier.state().cluster()).isEqualTo(new ClusterId(6));
 
     applier.beginCluster(1_000);
     restore(state());
-    assertThat(applier.cluster()).isEqualTo(ClusterId.NONE);
+    assertThat(applier.state().cluster()).isEqualTo(ClusterId.NONE);
   }
 }

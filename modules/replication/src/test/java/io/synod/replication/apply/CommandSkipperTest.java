@@ -19,11 +19,11 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.peers.liveness.FailureDetector;
+import io.synod.replication.Machines;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
-import io.synod.replication.session.SessionTable;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
@@ -48,12 +48,13 @@ class CommandSkipperTest {
     private final FakeBroadcast broadcast = new FakeBroadcast();
     private final ListMachine machine = new ListMachine();
     private final List<String> reported = new ArrayList<>();
-    private final Applier applier = new Applier(machine, new SessionTable(), this, 300_000);
+    private final MachineSide applier;
     private final CommandSkipper skipper;
 
     Replica(NodeId self, String skip) {
       harness = new LayerHarness(self, new Incarnation(3));
       var context = harness.context(Settings.DEFAULTS.with(ReplicationSettings.SKIP, skip));
+      applier = Machines.side(context, machine, this);
       skipper = new CommandSkipper(
           context, broadcast, applier, new LeaderForwarder(context, broadcast),
           () -> List.of(N1, N2, N3), FailureDetector.of(context, broadcast));
@@ -68,11 +69,7 @@ class CommandSkipperTest {
     }
 
     void deliver(InstanceId instance, Value value) {
-      if (skipper.isWaiting()) {
-        skipper.add(instance, value);
-      } else {
-        applier.deliver(instance, value);
-      }
+      skipper.add(instance, value);
     }
 
     /** What it has told that node about commands to skip. */

@@ -7,17 +7,17 @@ import io.synod.api.broadcast.Batch;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
-import io.synod.api.replication.Outcome;
+import io.synod.replication.Machines;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.session.SessionTable;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The log sets the limits; nodes only propose. */
@@ -26,19 +26,10 @@ class LimitsUpdateTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context = harness.context(Settings.DEFAULTS
       .with(ReplicationSettings.SESSION_TIMEOUT, Duration.ofSeconds(10)));
-  private final Applier applier =
-      new Applier(new ListMachine(), new SessionTable(), new Applier.Callers() {
-        @Override
-        public void opened(long nonce, long session) {}
-
-        @Override
-        public void answered(long session, long sequence, Outcome outcome) {}
-
-        @Override
-        public void expired(long session) {}
-      }, 300_000);
+  private final MachineSide applier = Machines.side(context, new ListMachine());
   private final LimitsUpdate limitsUpdate =
-      new LimitsUpdate(context, broadcast, applier, new LeaderForwarder(context, broadcast));
+      new LimitsUpdate(context, broadcast, applier, new LeaderForwarder(context, broadcast),
+          limits -> Optional.empty());
   private final List<String> reported = new ArrayList<>();
 
   private static Limits timeout(long millis) {

@@ -13,6 +13,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
+import io.synod.replication.FakeNode;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogEntry;
@@ -29,12 +30,15 @@ import org.junit.jupiter.api.Test;
 
 /** What a state machine writes into the log besides the commands of its callers. */
 class MachineNotesTest {
+  private static final long TICK_MILLIS = 50;
+
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final Roll machine = new Roll();
-  private final Replica replica = new Replica(context, broadcast, machine, () -> 0,
-      () -> List.of(NodeId.of("n2")), Formats.ofPeers((peer, feature) -> false),
+  private final FakeNode node = new FakeNode(List.of(NodeId.of("n2")));
+  private final Replica replica = new Replica(context, broadcast, machine, node,
+      Formats.ofPeers((peer, feature) -> false),
       FailureDetector.of(context, broadcast));
 
   /** Keeps the names of the replicas. */
@@ -137,7 +141,8 @@ class MachineNotesTest {
     decide(note);
     assertThat(sent(LogEntry.NOTE)).isEmpty();
 
-    replica.notes().joining(() -> List.of(NodeId.of("n2"), NodeId.of("n3")));
+    node.adds(NodeId.of("n2"), NodeId.of("n3"));
+    harness.advance(TICK_MILLIS);
     assertThat(sent(LogEntry.NOTE)).containsExactly(LogEntry.note(bytes("[n2, n3]")));
   }
 
@@ -153,6 +158,7 @@ class MachineNotesTest {
   void onlyTheFirstCommandWaitsForNotes() {
     holdACommand();
     machine.awaits = false;
+    harness.advance(TICK_MILLIS);
     assertThat(sent(LogEntry.COMMAND)).hasSize(1);
 
     machine.awaits = true;
@@ -162,9 +168,9 @@ class MachineNotesTest {
 
   @Test
   void noCommandWaitsForAReplicaThatCannotAnswer() {
-    replica.notes().joining(() -> List.of(NodeId.of("n9")));
+    node.adds(NodeId.of("n9"));
     holdACommand();
-    replica.notes().expectedOf(peer -> false);
+    node.peersSendNoNotes();
 
     assertThat(sent(LogEntry.COMMAND)).hasSize(1);
   }
@@ -223,6 +229,12 @@ class MachineNotesTest {
   void anOriginAboveTheLimitForCommandsIsNotProposed() {
     machine.origin =
         new byte[context.settings().get(ReplicationSettings.MAX_COMMAND).intValue() + 1];
-    assertThat(sent(LogEntry.ORIGIN)).isEmpty();
+    Replica started = new Replica(context, broadcast, machine, node,
+        Formats.ofPeers((peer, feature) -> false), FailureDetector.of(context, broadcast));
+    started.start();
+    started.endOfTurn();
+
+    assertThat(broadcast.take()).noneMatch(entry -> entry[0] == LogEntry.ORIGIN);
+    assertThat(harness.notes()).anyMatch(note -> note.contains("do not compare"));
   }
 }

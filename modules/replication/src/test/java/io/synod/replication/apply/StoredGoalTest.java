@@ -48,7 +48,7 @@ class StoredGoalTest {
         return new byte[0];
       }
     };
-    return new Applier(choosing, new SessionTable(), new Nobody(), 1000);
+    return new Applier(choosing, new SessionTable(), new Nobody(), 1000, () -> false);
   }
 
   private static final class Nobody implements Applier.Callers {
@@ -69,7 +69,7 @@ class StoredGoalTest {
 
   private MemberGoal after(byte[]... entries) {
     applier.deliver(applier.applied().next(), Batch.encode(1, List.of(entries)));
-    return applier.goal().goal();
+    return applier.state().goal().goal();
   }
 
   private void begin(int level) {
@@ -132,6 +132,6 @@ class StoredGoalTest {
 
     assertThat(restored.goal().numbered()).isEqualTo(new NumberedGoal(1, goal(2)));
     restored.beginCluster(1);
-    assertThat(restored.goal().goal().isNone()).isTrue();
+    assertThat(restored.state().goal().goal().isNone()).isTrue();
   }
 }

@@ -10,6 +10,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.replication.Machines;
 import io.synod.testkit.fake.LayerHarness;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -35,6 +36,7 @@ class StatePagesTest {
         }
       });
   private final StatePages pages = new StatePages(node.context(Settings.DEFAULTS),
+      Machines.calls(node.context(Settings.DEFAULTS)),
       () -> machine.get(), () -> new LogPoint(InstanceId.of(7), 9),
       then -> then.accept(new ReadOutcome.Answer(InstanceId.of(7), new byte[0])));
 

@@ -23,7 +23,7 @@ class ForwardReceiptsTest {
   private final LeaderForwarder forwarder = new LeaderForwarder(context, broadcast);
   private boolean upgraded = true;
   private final ForwardReceipts receipts = new ForwardReceipts(context, broadcast, forwarder,
-      Formats.ofPeers((peer, feature) -> upgraded && peer.equals(N2)));
+      Formats.ofPeers((peer, feature) -> upgraded && peer.equals(N2)), broadcast::delivered);
 
   @BeforeEach
   void theAnswerIsLate() {

@@ -23,7 +23,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The node n1 leads. */
@@ -35,7 +35,7 @@ class LogFormatUpgradeTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private int format;
   private boolean complete = true;
-  private OptionalInt hostsLevel = OptionalInt.empty();
+  private Optional<Integer> hostsLevel = Optional.empty();
   private KnownConfigurations eras = KnownConfigurations.initial(LayerHarness.THREE);
   private PeerFormats peers;
   private LogFormatUpgrade upgrade;
@@ -145,7 +145,7 @@ class LogFormatUpgradeTest {
 
   @Test
   void aGroupHasTheLevelOfItsHostsAndAsksNobody() {
-    hostsLevel = OptionalInt.of(3);
+    hostsLevel = Optional.of(3);
     lead(1, LevelSettings.AUTO);
     allAllowEverything();
     upgrade.onRequest(HIGHEST);

@@ -5,10 +5,12 @@ import static io.synod.testkit.fake.LayerHarness.at;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.broadcast.Batch;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
@@ -17,7 +19,10 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.replication.Machines;
+import io.synod.replication.apply.MachineSide;
 import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.log.LogEntry;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
@@ -33,32 +38,31 @@ import org.junit.jupiter.api.Test;
 class ReadServiceTest {
   private static final long DEADLINE = 1_000_000_000;
   private static final Limits LIMITS = new Limits(1000, 1024, 4096, 4096);
-  private static final StateMachine.Context NOW = new StateMachine.Context() {
-    @Override
-    public InstanceId instance() {
-      return at(3);
-    }
-
-    @Override
-    public long timeMillis() {
-      return 0;
-    }
-
-    @Override
-    public Limits limits() {
-      return LIMITS;
-    }
-  };
 
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final List<String> answers = new ArrayList<>();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final LeaderForwarder forwarder = new LeaderForwarder(context, broadcast);
-  private long applied = 3;
+  private final MachineSide machine = applying(new ListMachine());
+  private InstanceId heldUntil = InstanceId.NONE;
   private final ReadService readService = new ReadService(
-      context, broadcast, new QueryExecutor(context, new ListMachine(), NOW, () -> at(applied)),
-      forwarder, harness::retransmission);
+      context, broadcast, new QueryExecutor(context, machine, () -> 0),
+      forwarder, harness::retransmission, () -> broadcast.decided().before(heldUntil));
+
+  private MachineSide applying(StateMachine user) {
+    MachineSide side = Machines.side(context, user);
+    side.deliver(at(1), Batch.encode(0, List.of(LogEntry.limits(0, LIMITS))));
+    side.deliver(at(2), Value.SKIP);
+    side.deliver(at(3), Value.SKIP);
+    return side;
+  }
+
+  private void applyUpTo(long instance) {
+    while (machine.applied().before(at(instance))) {
+      machine.deliver(machine.applied().next(), Value.SKIP);
+    }
+  }
 
   private void read(ReadMode mode, long minIndex, String query) {
     readService.read(mode, at(minIndex), bytes(query), DEADLINE, outcome -> {
@@ -105,7 +109,7 @@ class ReadServiceTest {
   }
 
   private void readAtALeaderWithoutTime() {
-    readService.holdFirstReadsWhile(() -> broadcast.decided().before(at(4)));
+    heldUntil = at(4);
     broadcast.leading(true);
     broadcast.decided(3);
     linearizable("a");
@@ -121,7 +125,7 @@ class ReadServiceTest {
     broadcast.decided(4);
     readService.endOfTurn();
     assertThat(answers).isEmpty();
-    applied = 4;
+    applyUpTo(4);
     readService.onApplied();
     assertThat(answers).containsExactly("a at 4");
   }
@@ -140,10 +144,10 @@ class ReadServiceTest {
     linearizable("a");
     readService.endOfTurn();
     reply(asked(), 5);
-    applied = 4;
+    applyUpTo(4);
     readService.onApplied();
     assertThat(answers).isEmpty();
-    applied = 6;
+    applyUpTo(6);
     readService.onApplied();
     assertThat(answers).containsExactly("a at 6");
   }
@@ -156,7 +160,7 @@ class ReadServiceTest {
     readService.endOfTurn();
     reply(asked(), 4);
     assertThat(answers).as("so much is not applied here").isEmpty();
-    applied = 4;
+    applyUpTo(4);
     readService.onApplied();
     assertThat(answers).containsExactly("a at 4");
     assertThat(harness.takeSent()).isEmpty();
@@ -225,7 +229,7 @@ class ReadServiceTest {
     read(ReadMode.STALE, 4, "later");
     readService.onApplied();
     assertThat(answers).hasSize(1);
-    applied = 4;
+    applyUpTo(4);
     readService.onApplied();
     assertThat(answers).containsExactly("now at 3", "later at 4");
     assertThat(harness.takeSent()).isEmpty();
@@ -244,7 +248,7 @@ class ReadServiceTest {
     assertThat(answers).containsExactlyInAnyOrder("a unavailable", "b unavailable");
     assertThat(harness.timers()).isZero();
     reply(request, 1);
-    applied = 9;
+    applyUpTo(9);
     readService.onApplied();
     assertThat(answers).hasSize(2);
   }
@@ -296,10 +300,11 @@ class ReadServiceTest {
         .containsExactly(new LayerHarness.Sent(N2, new ReadIndexReply(8, InstanceId.of(5))));
   }
 
-  private ReadOutcome ask(StateMachine machine) {
+  private ReadOutcome ask(StateMachine user) {
     List<ReadOutcome> outcomes = new ArrayList<>();
-    QueryExecutor queryExecutor = new QueryExecutor(context, machine, NOW, () -> at(applied));
-    new ReadService(context, broadcast, queryExecutor, forwarder, harness::retransmission)
+    QueryExecutor queryExecutor = new QueryExecutor(context, applying(user), () -> 0);
+    new ReadService(context, broadcast, queryExecutor, forwarder, harness::retransmission,
+        () -> false)
         .read(ReadMode.STALE, at(0), bytes("q"), DEADLINE, outcomes::add);
     assertThat(outcomes).hasSize(1);
     return outcomes.get(0);
@@ -371,15 +376,16 @@ class ReadServiceTest {
 
   @Test
   void manyFailedQueriesCauseFewLogLines() {
-    QueryExecutor queryExecutor = new QueryExecutor(context, answering(query -> {
+    QueryExecutor queryExecutor = new QueryExecutor(context, applying(answering(query -> {
       throw new IllegalArgumentException("bad query");
-    }), NOW, () -> at(applied));
+    })), () -> 0);
+    WaitingRead read = new WaitingRead(0, bytes("q"), DEADLINE, outcome -> {});
     for (int i = 0; i < 1000; i++) {
-      queryExecutor.ask(bytes("q"));
+      queryExecutor.ask(read, blocked -> {});
     }
     assertThat(harness.notes()).hasSize(1);
     harness.advance(10_000);
-    queryExecutor.ask(bytes("q"));
+    queryExecutor.ask(read, blocked -> {});
     assertThat(harness.notes()).hasSize(2);
     assertThat(harness.notes().get(1)).contains("1001 failed reads");
   }

@@ -10,8 +10,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
+import io.synod.replication.Machines;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
@@ -35,8 +35,8 @@ class ClientSessionsTest {
   private long session;
 
   private ClientSessions clients(NodeContext context) {
-    return new ClientSessions(
-        context, table, new LeaderForwarder(context, broadcast), harness::retransmission);
+    return new ClientSessions(context, new AppliedSessions(table, Machines.calls(context)),
+        Machines.intake(context, broadcast, harness));
   }
 
   private final class Listener implements SessionListener {
@@ -190,6 +190,30 @@ class ClientSessionsTest {
     clients.expired(session);
     assertThat(reported()).containsExactly("expired");
     assertThat(clients.waiting()).isZero();
+  }
+
+  @Test
+  void aRepeatedCommandThatANodeHasWithdrawnIsRejectedAsOverload() {
+    table.get(session).answer(TooLarge.withLimit(0));
+
+    submit(listener, 1, 1);
+
+    assertThat(reported()).singleElement().asString().contains("OVERLOADED");
+  }
+
+  @Test
+  void theSessionThatHasWaitedLongestGetsTheRoomInTheLog() {
+    byte[] large = new byte[1 << 20];
+    ClientSessions queueing = clients(harness.context(Settings.DEFAULTS));
+    queueing.submit(new ClientSessions.Run(session, 1, 0, List.of(large)), DEADLINE, listener);
+    queueing.submit(new ClientSessions.Run(78, 5, 0, List.of(large)), DEADLINE + 1, listener);
+    queueing.submit(new ClientSessions.Run(session, 2, 0, List.of(large)), DEADLINE + 2, listener);
+    assertThat(broadcasted()).containsExactly(1L);
+
+    queueing.answered(session, 1, applied(10, ""));
+    queueing.sendPending();
+
+    assertThat(broadcasted()).containsExactly(5L);
   }
 
   @Test

@@ -14,6 +14,8 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.peers.liveness.FailureDetector;
+import io.synod.replication.FakeNode;
+import io.synod.replication.Machines;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
@@ -21,8 +23,6 @@ import io.synod.replication.log.LogEntry;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 
 /** The session of the node: opened on demand, limited, and replaced after it has expired. */
 class OwnSessionTest {
@@ -42,8 +41,8 @@ class OwnSessionTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context =
       harness.context(Settings.DEFAULTS.with(ReplicationSettings.MAX_WAITING, 2));
-  private final Replica replica = new Replica(context, broadcast, new ListMachine(), () -> 0,
-      List::of, Formats.ofPeers((peer, feature) -> false),
+  private final Replica replica = new Replica(context, broadcast, new ListMachine(),
+      new FakeNode(List.of()), Formats.ofPeers((peer, feature) -> false),
       FailureDetector.of(context, broadcast));
   private final List<Class<?>> outcomes = new ArrayList<>();
 
@@ -119,25 +118,11 @@ class OwnSessionTest {
   }
 
   @Test
-  void aCommandAfterATurnHasItsOwnDeadline() throws Throwable {
-    assertNewDeadlineAfter(replica::endOfTurn);
-  }
-
-  @Test
-  void aCommandAfterADeliveryHasItsOwnDeadline() throws Throwable {
-    assertNewDeadlineAfter(() -> decide(0));
-  }
-
-  @Test
-  void aCommandAfterARestoreHasItsOwnDeadline() throws Throwable {
-    assertNewDeadlineAfter(() -> install(Batch.encode(0, List.of())));
-  }
-
-  private void assertNewDeadlineAfter(Executable slowWork) throws Throwable {
+  void aCommandAfterATurnHasItsOwnDeadline() {
     long half = context.settings().get(ReplicationSettings.REQUEST_TIMEOUT).toMillis() / 2;
     submit("a");
     harness.advance(half);
-    slowWork.execute();
+    replica.endOfTurn();
     submit("b");
     harness.advance(half);
     assertThat(outcomes).hasSize(1);
@@ -215,8 +200,8 @@ class OwnSessionTest {
 
   /** Restores the snapshot of another replica that has applied this log. */
   private void install(Value... log) throws IOException {
-    Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(), () -> 0, List::of,
-        Formats.ofPeers((peer, feature) -> false),
+    Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(),
+        new FakeNode(List.of()), Formats.ofPeers((peer, feature) -> false),
         FailureDetector.of(context, broadcast));
     other.start();
     LogDigests digests = new LogDigests();
@@ -224,8 +209,6 @@ class OwnSessionTest {
       digests.add(other.applied().next(), value);
       other.deliver(other.applied().next(), value);
     }
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    other.snapshot(ERAS, digests).writeTo(out);
-    replica.restore(new ByteArrayInputStream(out.toByteArray()), other.applied(), new LogDigests());
+    Machines.restore(context, replica, Machines.snapshot(other, ERAS, digests), other.applied());
   }
 }

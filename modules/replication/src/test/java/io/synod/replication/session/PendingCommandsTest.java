@@ -4,8 +4,13 @@ import static io.synod.testkit.fake.LayerHarness.applied;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.broadcast.ForwardingBroadcast;
+import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
+import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
+import io.synod.replication.Machines;
 import io.synod.replication.log.LogEntry;
+import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,8 +26,24 @@ class PendingCommandsTest {
   private final List<String> reported = new ArrayList<>();
   private int room = Integer.MAX_VALUE;
   private long session = 4;
-  private final PendingCommands pendingCommands =
-      new PendingCommands(() -> session, 1, this::send, harness::retransmission);
+  private final PendingCommands pendingCommands = new PendingCommands(() -> session, 1,
+      Machines.intake(harness.context(Settings.DEFAULTS), new Leader(), harness));
+
+  private final class Leader extends ForwardingBroadcast {
+    Leader() {
+      super(new FakeBroadcast());
+    }
+
+    @Override
+    public boolean leading() {
+      return true;
+    }
+
+    @Override
+    public SubmitResult broadcast(byte[] entry) {
+      return send(entry) ? SubmitResult.ACCEPTED : SubmitResult.OVERLOADED;
+    }
+  }
 
   private boolean send(byte[] entry) {
     if (room == 0) {

@@ -1,6 +1,7 @@
 package io.synod.storage.etcd;
 
 import io.synod.api.passive.ConditionalStore;
+import io.synod.api.passive.TimedRequest;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import java.io.IOException;
@@ -20,6 +21,7 @@ final class EtcdStore implements ConditionalStore {
   static final long MAX_BYTES = 1L << 20;
 
   private final URI address;
+  private final HttpClient http;
   private final List<EtcdMember> members;
   /** The member that answered last. */
   private int current;
@@ -30,7 +32,7 @@ final class EtcdStore implements ConditionalStore {
   }
 
   EtcdStore(URI address, Settings settings, HttpClient.Builder client) {
-    HttpClient http = client.connectTimeout(settings.get(EtcdPlugin.TIMEOUT)).build();
+    this.http = client.connectTimeout(settings.get(EtcdPlugin.TIMEOUT)).build();
     AtomicBoolean certificateRefused = new AtomicBoolean();
     this.address = address;
     this.members = EtcdPlugin.endpoints(settings).stream()
@@ -98,5 +100,7 @@ final class EtcdStore implements ConditionalStore {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    TimedRequest.close(http);
+  }
 }

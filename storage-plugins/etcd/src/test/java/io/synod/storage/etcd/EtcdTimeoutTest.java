@@ -9,6 +9,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.testkit.servers.StallingServer;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,6 +26,23 @@ class EtcdTimeoutTest {
       assertThatThrownBy(() -> store.read("value")).isInstanceOf(StorageException.class)
           .hasMessageContaining("no complete answer within 500 ms");
       assertThat(server.isLeft()).as("the connection is closed").isTrue();
+    }
+  }
+
+  @Test
+  void closingEndsTheThreadsOfTheStore() throws Exception {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    ConditionalStore store = new EtcdStore(URI.create("etcd://orders"),
+        Settings.DEFAULTS.with(EtcdPlugin.ENDPOINTS, "http://127.0.0.1:1"));
+    List<Thread> own = Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> !before.contains(thread) && thread.getName().startsWith("HttpClient"))
+        .toList();
+    store.close();
+
+    assertThat(own).isNotEmpty();
+    for (Thread thread : own) {
+      thread.join(TimeUnit.MINUTES.toMillis(1));
+      assertThat(thread.isAlive()).as("%s of %s", thread, store.place()).isFalse();
     }
   }
 }

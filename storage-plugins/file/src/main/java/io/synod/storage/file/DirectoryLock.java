@@ -7,6 +7,7 @@ import io.synod.files.StoreGuard;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,6 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Prevents that two nodes, in this process or in two, use the same directory. Locks its file
  * {@code lock}. Any thread.
+ *
+ * <p>POSIX drops the lock silently when any code of this process closes that file, for example
+ * after reading it. So the file also names the {@link LockOwner}, and a running store takes the
+ * lock again at each check, for processes that cannot see this one.
  */
 public final class DirectoryLock implements AutoCloseable {
   /**
@@ -31,10 +36,12 @@ public final class DirectoryLock implements AutoCloseable {
   private final Path directory;
   private volatile FileChannel channel;
   private volatile Optional<Object> lockedFile;
+  private FileLock firstByte;
 
   private DirectoryLock(Path directory, FileChannel channel) throws IOException {
     this.directory = directory;
     this.channel = channel;
+    this.firstByte = lock(channel).orElseThrow(() -> locked(directory));
     this.lockedFile = presentFile();
   }
 
@@ -50,10 +57,6 @@ public final class DirectoryLock implements AutoCloseable {
     FileChannel channel = null;
     try {
       channel = open(directory);
-      FileLock lock = channel.tryLock();
-      if (lock == null) {
-        throw locked(directory);
-      }
       return new DirectoryLock(directory, channel);
     } catch (StorageException e) {
       release(directory, channel);
@@ -63,6 +66,42 @@ public final class DirectoryLock implements AutoCloseable {
       throw new StorageException("directory " + directory
           + " cannot be locked (" + e.getMessage() + "): use a file system with locks", e);
     }
+  }
+
+  /** Throws if a running node has that directory, which need not exist. Changes no store. */
+  public static void refuseIfTaken(Path directory) throws StorageException {
+    if (Files.isWritable(new StoreFiles(directory).lock())) {
+      try {
+        take(directory.toRealPath()).close();
+      } catch (IOException e) {
+        throw e instanceof StorageException known ? known
+            : FileErrorMessages.unreadable(directory, e);
+      }
+    }
+  }
+
+  /** Others need the whole file, so one part keeps them out while the other is taken again. */
+  private Optional<FileLock> lock(FileChannel file) throws IOException {
+    try {
+      FileLock first = file.tryLock(0, 1, false);
+      if (first == null || file.tryLock(1, Long.MAX_VALUE - 1, false) == null
+          || LockOwner.isAnotherProcess(file, new StoreFiles(directory).lock())) {
+        return Optional.empty();
+      }
+      LockOwner.become(file);
+      return Optional.of(first);
+    } catch (OverlappingFileLockException ofAnotherClassLoader) {
+      return Optional.empty();
+    }
+  }
+
+  private synchronized boolean holdAgain() throws IOException {
+    if (firstByte.isValid()) {
+      firstByte.release();
+    }
+    FileLock again = channel.tryLock(0, 1, false);
+    firstByte = again == null ? firstByte : again;
+    return again != null;
   }
 
   private Optional<Object> presentFile() throws IOException {
@@ -79,7 +118,7 @@ public final class DirectoryLock implements AutoCloseable {
     return new StoreGuard.Claim() {
       @Override
       public boolean isIntact() throws IOException {
-        return lockedFile.equals(presentFile());
+        return lockedFile.equals(presentFile()) && holdAgain();
       }
 
       @Override
@@ -92,13 +131,12 @@ public final class DirectoryLock implements AutoCloseable {
     };
   }
 
-  private void lockAgain() throws IOException {
+  private synchronized void lockAgain() throws IOException {
     FileChannel next = open(directory);
     FileChannel needless = next;
     try {
-      if (next.tryLock() == null) {
-        throw new IOException("another process uses the directory now");
-      }
+      firstByte = lock(next).orElseThrow(
+          () -> new IOException("another process uses the directory now"));
       lockedFile = presentFile();
       needless = channel;
       channel = next;
@@ -110,7 +148,8 @@ public final class DirectoryLock implements AutoCloseable {
   private static FileChannel open(Path directory) throws StorageException {
     try {
       return FileChannel.open(new StoreFiles(directory).lock(),
-          Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnlyFiles.file());
+          Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+          OwnerOnlyFiles.file());
     } catch (IOException e) {
       throw new StorageException("directory " + directory + " is not writable ("
           + e + "): give the node a directory that it may write to", e);
@@ -138,6 +177,7 @@ public final class DirectoryLock implements AutoCloseable {
   @Override
   public void close() {
     if (channel.isOpen()) {
+      LockOwner.resign(channel);
       release(directory, channel);
     }
   }

@@ -79,6 +79,10 @@ final class ConfigMaps {
     }
   }
 
+  void close() {
+    TimedRequest.close(http);
+  }
+
   /** Empty if there is none. */
   Optional<ObjectNode> get(String name) throws StorageException {
     return send("GET", "/" + name, "", NOT_FOUND);

@@ -131,5 +131,7 @@ final class KubernetesStore implements ConditionalStore {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    api.close();
+  }
 }

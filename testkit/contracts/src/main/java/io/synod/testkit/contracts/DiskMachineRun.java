@@ -106,7 +106,7 @@ final class DiskMachineRun implements AutoCloseable {
   Saving save() throws IOException {
     Step at = last;
     SnapshotContent content = machine.snapshot();
-    WorkingDirectory.Staging staging = work.stage();
+    WorkingDirectory.Staging staging = work.stage(Feature.HIGHEST_LEVEL);
     FutureTask<Saved> rest = new FutureTask<>(() -> {
       WorkingDirectory.Staged staged = staging.finish();
       pool.add(staged.manifest(), file -> staged.directory().resolve(file.name()));

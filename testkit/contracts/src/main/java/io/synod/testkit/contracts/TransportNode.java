@@ -145,7 +145,12 @@ public final class TransportNode implements AutoCloseable {
     flush();
   }
 
-  /** Sends one message without the loop, on the calling thread. */
+  /**
+   * Sends one message without the loop, on the calling thread.
+   *
+   * @deprecated as {@link Transport#sendAside}
+   */
+  @Deprecated
   public void sendAside(NodeId to, Message message) {
     transport.sendAside(to, message);
   }

@@ -30,6 +30,16 @@ public abstract class ForwardingSnapshots implements Snapshots {
   }
 
   @Override
+  public void captureFiles(int level) {
+    inner.captureFiles(level);
+  }
+
+  @Override
+  public void readLatest(Reader reader) {
+    inner.readLatest(reader);
+  }
+
+  @Override
   public long rewrittenBytes() {
     return inner.rewrittenBytes();
   }

@@ -21,11 +21,13 @@ public enum Aspect {
     return switch (property) {
       case "AuxiliaryStaysSmall", "BytesPerDecidedByte", "DeadlinesPrompt", "GroupsRest",
           "JournalsBounded", "LargeCommandApplied", "LeaderDecidesInTime", "QuietWhenIdle",
-          "LeadershipRests", "PlacementRests", "SickHostAvoided", "StableWhileHealthy",
-          "SteadyService" -> COST;
+          "LeadershipRests", "PlacementRests", "SettlesDown", "SickHostAvoided",
+          "StableWhileHealthy", "SteadyService" -> COST;
       case "AcceptedChangeWorks", "BoundedTraffic", "ChangeEnds", "EventuallyOneLeader", "Liveness",
           "ManualWorks", "ProgressWithQuorum", "ProgressWithinTolerance", "ReadyServes",
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",
+          "GoalChoosesFit", "GoalReplacesUnfit", "LaggingLeaderLeaves", "OverloadIsRefused",
+          "SlowMachineCostsNothing", "SlowMachineIsReported",
           "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
           "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;

@@ -25,6 +25,8 @@ public enum Exemption {
   AUXILIARY_INVITED_LATE,
   /** The time until a leader decides is not limited while a change is pending. */
   DECISION_TIME_IN_CHANGE,
+  /** That time begins only when the leader has given the initial members their time to meet. */
+  FOUNDER_AWAITED,
   /** A node that does not know the newest era yet may change its leader without a fault. */
   LEADER_OF_LATE_MEMBER,
   /** The common election of a swap ends after the last fault, which may change the leader. */
@@ -38,7 +40,9 @@ public enum Exemption {
   /** Log time that a clock beyond its bound has lost may come back after a restart. */
   TIME_BEYOND_DRIFT,
   /** Log time has jumped by 0.5 to 1 s in a variant in which a node may lead alone. */
-  TIME_OF_LONE_LEADER;
+  TIME_OF_LONE_LEADER,
+  /** Replicas report a difference that the run has planted. */
+  PLANTED_DIFFERENCE;
 
   /** The name in reports. */
   public String label() {

@@ -51,6 +51,9 @@ public sealed interface LayerEvent {
   /** Election: leader() returns another node than before. */
   record LeaderChanged(Optional<NodeId> leader) implements LayerEvent {}
 
+  /** Election: this node asks for that member as the next leader. */
+  record TransferAsked(NodeId successor) implements LayerEvent {}
+
   /** Election: this node leads, and transfers the leadership to a member that it prefers. */
   record YieldedToPreferred(NodeId successor) implements LayerEvent {}
 }

@@ -184,7 +184,19 @@ public enum FaultKind {
   /** The operator changes to the quorums of a plugin that one member lacks. */
   MISSING_PLUGIN,
   /** The operator rebuilds a replica from another one. Either may crash meanwhile. */
-  REBUILT_REPLICA;
+  REBUILT_REPLICA,
+  /** The operator closes a member in order if {@code may-stop} agrees. Another may be unfit. */
+  CLOSED_MEMBER,
+  /** The operator asks for another leader, whose disk may be full. */
+  TRANSFERRED_LEADERSHIP,
+  /** The state machine of one replica hangs for up to minutes, or all get more than they can do. */
+  LAGGING_MACHINE,
+  /** State machines run beside their loops. Their calls take drawn times, and some take seconds. */
+  SLOW_MACHINE,
+  /** All nodes but the first members have no list of members, and may not bootstrap. */
+  JOINERS_WITHOUT_LIST,
+  /** A new cluster begins with a filled state machine, and empty members are added to it. */
+  IMPORTED_STATE;
 
   /** The name for the command line. */
   public String label() {

@@ -15,7 +15,6 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.network.DelayShape;
 import io.synod.testkit.simulator.network.LinkSet;
-import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +155,7 @@ class AutomaticChangesTest {
   @ValueSource(strings = {CHEAP, WITNESS, VERTICAL})
   void anAcceptorThatIsBackAtOnceWithAnEmptyDiskGetsItsVoteAgain(String variant) {
     run(variant, 9, story -> {
-      story.at(2, () -> restartEmpty(story, 2));
+      story.at(2, () -> story.restartEmpty(2));
       story.decides(1, 4, 6, true);
       story.at(8, () -> assertThat(story.members(1)
           .votes(N2, story.node(2).disk().incarnation(), false)).isTrue());
@@ -167,25 +166,16 @@ class AutomaticChangesTest {
   @Test
   void twoMembersThatLoseTheirDisksInTurnDoNotConfirmEachOther() {
     run(VERTICAL, 14, story -> {
-      story.at(2, () -> restartEmpty(story, 2));
+      story.at(2, () -> story.restartEmpty(2));
       story.at(7, () -> {
         story.node(2).crash();
-        restartEmpty(story, 1);
+        story.restartEmpty(1);
         story.node(2).start();
       });
       story.at(8, story.node(1)::crash);
       story.at(8.1, story.node(1)::start);
       story.decides(2, 12, 13.5, true);
     });
-  }
-
-  private static void restartEmpty(Story story, int number) {
-    SimulatedNode node = story.node(number);
-    node.crash();
-    node.disk().wipe();
-    story.copies.emptied(node.id());
-    node.asNewIncarnation();
-    node.start();
   }
 
   @ParameterizedTest

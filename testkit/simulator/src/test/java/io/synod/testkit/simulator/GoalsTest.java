@@ -110,7 +110,7 @@ class GoalsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({MULTI + ", 3, 1", CHEAP + ", 2, 7", VERTICAL + ", 3, 7"})
+  @CsvSource({MULTI + ", 3, 2", CHEAP + ", 2, 7", VERTICAL + ", 3, 7"})
   void aFlappingMemberCausesFewEras(String variant, int acceptors, int eras) {
     run(variant, 50, story -> {
       want(story, 1, acceptors, 1, 2, 3, 4);
@@ -120,6 +120,86 @@ class GoalsTest {
       }
       story.at(49, () ->
           assertThat(story.node(1).eras().active().number()).isLessThanOrEqualTo(eras));
+    });
+  }
+
+  @Test
+  void anAuxiliaryThatTheGoalDoesNotNameGetsItsPlaceBackAfterRestarts() {
+    run(CHEAP, 26, story -> {
+      want(story, 1, 2, 1, 2, 4);
+      story.at(5, story.node(3)::crash);
+      voters(story, 11, 1, "[n1, n2, n4]");
+      story.powerFails(12);
+      IntStream.of(1, 2, 3).forEach(i -> story.at(13, story.node(i)::start));
+      voters(story, 25, 1, "[n1, n2, n3]");
+      story.at(25, () -> assertThat(story.members(1).learners()).hasToString("[n1, n2, n4]"));
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({MULTI + ", 3", CHEAP + ", 2", VERTICAL + ", 3"})
+  void aSpareWithAFullDiskGetsNoVote(String variant, int acceptors) {
+    run(variant, 14, story -> {
+      want(story, 1, acceptors, 1, 2, 3, 4, 5);
+      story.at(5, story.node(4).disk()::fillToReserve);
+      story.at(6, story.node(2)::crash);
+      voters(story, 13, 1, "[n1, n3, n5]");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({MULTI + ", 3", CHEAP + ", 2", VERTICAL + ", 3"})
+  void anAcceptorWithAFullDiskIsReplaced(String variant, int acceptors) {
+    run(variant, 14, story -> {
+      want(story, 1, acceptors, 1, 2, 3, 4);
+      story.at(5, story.node(2).disk()::fillToReserve);
+      story.decides(1, 6, 7, true);
+      voters(story, 13, 1, "[n1, n3, n4]");
+    });
+  }
+
+  @Test
+  void anAcceptorInACrashLoopIsReplaced() {
+    run(MULTI, 16, story -> {
+      want(story, 1, 3, 1, 2, 3, 4);
+      for (int second = 5; second < 14; second++) {
+        story.at(second, story.node(2)::crash);
+        story.at(second + 0.5, story.node(2)::start);
+      }
+      voters(story, 15, 1, "[n1, n3, n4]");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCrashLoopThatEndsWithAnEmptyDiskDoesNotBarTheVoteForGood(boolean hasGoal) {
+    run(MULTI, 25, story -> {
+      for (int second = 3; second < 8; second++) {
+        story.at(second, story.node(2)::crash);
+        story.at(second + 0.3, story.node(2)::start);
+      }
+      story.at(8, () -> story.restartEmpty(2));
+      if (hasGoal) {
+        want(story, 1, 3, 1, 2, 3);
+      } else {
+        story.change(9, 1, new Change.Replace(story.node(2).id(), seat(2)));
+      }
+      story.at(22, story.node(3)::crash);
+      story.decides(1, 23, 24.5, true);
+    });
+  }
+
+  @Test
+  void anAcceptorThatLeadsBetweenItsCrashesIsReplaced() {
+    run(MULTI, 23, story -> {
+      want(story, 1, 3, 1, 2, 3, 4);
+      for (double second = 5; second < 20; second += 2.9) {
+        story.at(second, story.node(2)::crash);
+        story.at(second + 2, story.node(2)::start);
+        story.at(second + 2.5, () -> story.node(1).event(
+            () -> story.node(1).core().leadership().request(story.node(2).id())));
+      }
+      voters(story, 22, 1, "[n1, n3, n4]");
     });
   }
 

@@ -28,7 +28,7 @@ class OperatorTest {
   void theProceduresOfTheManualWorkWithAStateOnDisk(String variant) {
     run(of(variant).stateOnDisk(true),
         "trusted-status,rolling-restart,replaced-disks,rebuilt-replica,restored-backup,"
-            + "forced-cluster");
+            + "forced-cluster,closed-member,transferred-leadership");
   }
 
   @ParameterizedTest
@@ -41,6 +41,13 @@ class OperatorTest {
   @ValueSource(strings = {"multi-paxos", "vertical-paxos"})
   void aWrongAddressIsRefusedAndForgottenWhoeverLeads(String variant) {
     LongStream.rangeClosed(1, 12).forEach(seed -> run(of(variant).seed(seed), "wrong-address"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"paxos", "cheap-paxos", "witness", "vertical-paxos", "sql"})
+  void anImportedStateReachesNodesWithoutAList(String variant) {
+    run(of(variant), "imported-state,joiners-without-list");
+    run(of(variant).stateOnDisk(true), "imported-state,joiners-without-list");
   }
 
   @Test

@@ -118,6 +118,15 @@ final class Story implements RunScript {
     return outcomes;
   }
 
+  void restartEmpty(int number) {
+    SimulatedNode node = node(number);
+    node.crash();
+    node.disk().wipe();
+    copies.emptied(node.id());
+    node.asNewIncarnation();
+    node.start();
+  }
+
   void powerFails(double seconds) {
     at(seconds, () -> List.of(node(1), node(2)).forEach(SimulatedNode::crash));
   }

@@ -11,6 +11,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.diagram.ManualPictures;
@@ -21,6 +22,7 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -197,7 +199,10 @@ class VariantDiagramsTest {
     }
     Play play = new Play(scene);
     int nodes = variant.equals(Variants.WITNESS) ? 2 : 3;
-    return Simulation.of(new Variants().named(variant).with(VoteDelivery.LEARN, "leader"))
+    Variant drawn = new Variants().named(variant).with(VoteDelivery.LEARN, "leader");
+    // While the states are compared, so many commands would follow that they hide the change.
+    return Simulation.of(scene == Scene.MEMBERS
+            ? drawn.with(ReplicationSettings.VERIFY_EVERY, Duration.ZERO) : drawn)
         .nodes(nodes).candidates(scene == Scene.MEMBERS ? nodes + 1 : nodes)
         .seconds(scene == Scene.LEADER ? 4 : 1.5).load(1, 60).seed(3)
         .faults(EnumSet.noneOf(FaultKind.class)).observe(play).script(play, false);

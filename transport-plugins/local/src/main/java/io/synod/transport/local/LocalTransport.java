@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The node side of the transport {@code local}. {@link #flush} calls the receivers of the peers
@@ -39,7 +38,7 @@ final class LocalTransport implements Transport {
   private final Set<LocalConnection> connections = ConcurrentHashMap.newKeySet();
   private final Map<NodeId, PeerQueue> outboxes = new LinkedHashMap<>();
   private final List<PeerQueue> dirty = new ArrayList<>();
-  private volatile Map<NodeId, PeerAddress> known = Map.of();
+  private volatile Set<NodeId> known = Set.of();
   private volatile boolean listensToAll;
   private volatile PeerAddress listening;
   private volatile boolean open;
@@ -75,8 +74,7 @@ final class LocalTransport implements Transport {
         outboxes.computeIfAbsent(id, i -> new PeerQueue(i, address, queueLimit)).moved(address);
       }
     });
-    known = outboxes.values().stream()
-        .collect(Collectors.toUnmodifiableMap(PeerQueue::peer, PeerQueue::address));
+    known = Set.copyOf(outboxes.keySet());
   }
 
   @Override
@@ -93,16 +91,6 @@ final class LocalTransport implements Transport {
   }
 
   @Override
-  public boolean sendAside(NodeId to, Message message) {
-    PeerAddress address = known.get(to);
-    LocalTransport target = address == null ? null : network.at(address);
-    if (target != null && open && refusal(to, target).isEmpty()) {
-      target.take(endpoint.self(), cluster.get(), List.of(message));
-    }
-    return true;
-  }
-
-  @Override
   public void flush() {
     for (PeerQueue queue : dirty) {
       deliver(queue);
@@ -116,7 +104,7 @@ final class LocalTransport implements Transport {
     if (target == null || !open || !outboxes.containsKey(queue.peer())) {
       return;
     }
-    String refusal = refusal(queue.peer(), target);
+    String refusal = refusal(queue, target);
     if (refusal.isEmpty()) {
       target.take(endpoint.self(), cluster.get(), queue.queued());
     }
@@ -127,14 +115,14 @@ final class LocalTransport implements Transport {
     }
   }
 
-  private String refusal(NodeId peer, LocalTransport target) {
+  private String refusal(PeerQueue queue, LocalTransport target) {
     if (!target.endpoint.cluster().equals(endpoint.cluster())) {
       return otherCluster(target.endpoint.cluster(), endpoint.cluster());
     }
-    if (!target.endpoint.self().equals(peer)) {
-      return target.endpoint.self() + " listens there, not " + peer;
+    if (!target.endpoint.self().equals(queue.peer())) {
+      return target.endpoint.self() + " listens there, not " + queue.peer();
     }
-    if (!target.listensToAll && !target.known.containsKey(endpoint.self())) {
+    if (!target.listensToAll && !target.known.contains(endpoint.self())) {
       return endpoint.self() + " is not a peer of " + target.endpoint.self();
     }
     return "";

@@ -9,28 +9,41 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Resolves host names again for each connection attempt, on a separate thread: the JDK blocks
- * during a look-up, and a name server that does not answer must not delay the sockets of other
- * peers. The thread exists only while there are names to resolve.
+ * Resolves host names again for each connection attempt. The JDK blocks during a look-up, so each
+ * name has a thread of its own meanwhile: one that gets no answer delays no other.
  */
 final class AddressResolver implements AutoCloseable {
-  private static final int IDLE_SECONDS = 10;
+  private static final long SPELLING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final ThreadPoolExecutor executor;
+  private final ExecutorService executor;
   private final Names names;
+  private final Map<PeerAddress, CompletableFuture<List<InetSocketAddress>>> running =
+      new ConcurrentHashMap<>();
 
   /** The name service; blocks. */
   interface Names {
     List<InetSocketAddress> addressesOf(PeerAddress address) throws UnknownHostException;
   }
+
+  /**
+   * One attempt to reach an address.
+   *
+   * @param number counts the attempts of that address, from 0
+   * @param caller from where that process has called, which may be newer than its name's address
+   */
+  record Attempt(int number, Optional<InetAddress> caller) {}
 
   AddressResolver(String threadName) {
     this(threadName, address -> Stream.of(InetAddress.getAllByName(address.host()))
@@ -39,16 +52,11 @@ final class AddressResolver implements AutoCloseable {
 
   AddressResolver(String threadName, Names names) {
     this.names = names;
-    executor = new ThreadPoolExecutor(
-        1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-        task -> thread(task, threadName));
-    executor.allowCoreThreadTimeOut(true);
-  }
-
-  private static Thread thread(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
+    this.executor = Executors.newCachedThreadPool(task -> {
+      Thread thread = new Thread(task, threadName);
+      thread.setDaemon(true);
+      return thread;
+    });
   }
 
   /**
@@ -56,38 +64,71 @@ final class AddressResolver implements AutoCloseable {
    * different ones, because an address may be silent or lead to another program.
    */
   void resolve(
-      PeerAddress address, int attempt, EventExecutor loop,
+      PeerAddress address, Attempt attempt, EventExecutor loop,
       BiConsumer<List<InetSocketAddress>, Throwable> then) {
     if (NetUtil.createByteArrayFromIpAddressString(address.host()) != null) {
       InetSocketAddress literal = new InetSocketAddress(address.host(), address.port());
       loop.execute(() -> then.accept(List.of(literal), null));
       return;
     }
+    // A loop that has ended rejects this, and then no caller waits for the result.
+    lookUp(address, attempt.number() > 0).whenCompleteAsync((named, failure) -> {
+      List<InetSocketAddress> found = new ArrayList<>(failure == null ? named : List.of());
+      attempt.caller().map(caller -> new InetSocketAddress(caller, address.port()))
+          .filter(caller -> !found.contains(caller)).ifPresent(found::add);
+      Collections.rotate(found, -attempt.number());
+      then.accept(found, found.isEmpty() ? failure : null);
+    }, loop);
+  }
+
+  private CompletableFuture<List<InetSocketAddress>> lookUp(PeerAddress address, boolean again) {
+    CompletableFuture<List<InetSocketAddress>> own = new CompletableFuture<>();
+    CompletableFuture<List<InetSocketAddress>> earlier = running.putIfAbsent(address, own);
+    if (earlier != null) {
+      return earlier;
+    }
     try {
-      executor.execute(() -> lookUp(address, attempt, loop, then));
-    } catch (RejectedExecutionException e) {
-      loop.execute(() -> then.accept(null, e));
+      executor.execute(() -> {
+        try {
+          List<InetSocketAddress> found = again ? current(address) : names.addressesOf(address);
+          running.remove(address);
+          own.complete(found);
+        } catch (UnknownHostException | RuntimeException e) {
+          running.remove(address);
+          own.completeExceptionally(e);
+        }
+      });
+    } catch (RejectedExecutionException closed) {
+      own.completeExceptionally(closed);
+    }
+    return own;
+  }
+
+  /**
+   * The JDK remembers each answer for 30 s, and only the whole JVM could change that. But its cache
+   * tells capitals from small letters, and name services do not (RFC 4343).
+   */
+  private List<InetSocketAddress> current(PeerAddress address) throws UnknownHostException {
+    try {
+      return names.addressesOf(new PeerAddress(
+          spelling(address.host(), System.nanoTime() / SPELLING_NANOS), address.port()));
+    } catch (UnknownHostException e) {
+      return names.addressesOf(address);
     }
   }
 
-  private void lookUp(
-      PeerAddress address, int attempt, EventExecutor loop,
-      BiConsumer<List<InetSocketAddress>, Throwable> then) {
-    List<InetSocketAddress> found = new ArrayList<>();
-    Throwable failure = null;
-    try {
-      found.addAll(names.addressesOf(address));
-      Collections.rotate(found, -Math.floorMod(attempt, found.size()));
-    } catch (UnknownHostException e) {
-      failure = e;
+  /** Each bit of the number makes one letter a capital. */
+  private static String spelling(String name, long number) {
+    char[] letters = name.toCharArray();
+    long bits = number;
+    for (int i = 0; i < letters.length; i++) {
+      char small = Character.toLowerCase(letters[i]);
+      if (small >= 'a' && small <= 'z') {
+        letters[i] = (bits & 1) == 0 ? small : Character.toUpperCase(small);
+        bits >>>= 1;
+      }
     }
-    Throwable cause = failure;
-    try {
-      loop.execute(() -> then.accept(found, cause));
-    } catch (RejectedExecutionException e) {
-      // The transport was closed during the look-up, so no caller waits for the result any more.
-      Thread.currentThread().interrupt();
-    }
+    return new String(letters);
   }
 
   @Override

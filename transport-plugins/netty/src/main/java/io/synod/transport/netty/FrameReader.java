@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 /**
  * Splits a stream into frames. Closes a connection that is silent for too long, or whose handshake
  * does not end in time. A length above the limit closes the connection before memory is allocated
- * for it, and the reader never buffers more than it has received.
+ * for it, and the reader never buffers more than twice what it has received.
  *
  * <p>Both sides send an empty frame in each ping interval without being asked. An answer to a ping
  * would have to wait behind all messages queued on a slow connection, so the connection would look
@@ -125,7 +125,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
   private void read(ChannelHandlerContext ctx, ByteBuf in) throws Exception {
     ByteBuf frame = in;
     if (partial.isReadable() || isValid(in) && missing(in) > 0) {
-      frame = partial.writeBytes(in, Math.min(in.readableBytes(), missing(partial)));
+      frame = collect(in);
     }
     if (!isValid(frame)) {
       end(ctx, tooLong(length(frame), frame));
@@ -133,6 +133,16 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
       take(ctx, frame, frame.readInt());
       partial = partial.capacity() > keptBytes() ? Unpooled.buffer(0) : partial.clear();
     }
+  }
+
+  /** Netty's own steps of 4 MiB would copy a large frame again and again. */
+  private ByteBuf collect(ByteBuf in) {
+    int count = Math.min(in.readableBytes(), missing(partial));
+    if (count > partial.writableBytes()) {
+      partial.capacity(partial.writerIndex()
+          + Math.min(missing(partial), Math.max(count, partial.writerIndex())));
+    }
+    return partial.writeBytes(in, count);
   }
 
   private static int length(ByteBuf frame) {

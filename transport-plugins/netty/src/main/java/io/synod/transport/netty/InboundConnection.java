@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.ClientReceiver;
@@ -196,7 +197,7 @@ final class InboundConnection extends FrameReader {
 
   private void refuse(ChannelHandlerContext ctx, String caller, String reason, byte[] answer) {
     String line = "refuses " + caller + " from " + ctx.channel().remoteAddress() + ": " + reason;
-    if (reason.contains(Handshake.NO_MEMBER)) {
+    if (KnownError.of(reason) == KnownError.NOT_A_MEMBER) {
       // A new member may learn of its era before this node does. The caller warns if that lasts.
       inboundConnections.log().info("unknown", caller + host(ctx), line);
     } else {

@@ -1,5 +1,6 @@
 package io.synod.transport.netty;
 
+import io.synod.api.message.KnownError;
 import io.synod.api.model.NodeId;
 
 /**
@@ -8,16 +9,14 @@ import io.synod.api.model.NodeId;
  */
 final class Mismatch {
 
-  static final String TLS_FAILED = "TLS failed: ";
+  static final String TLS_FAILED = KnownError.TLS_FAILED.words();
 
-  private static final String PAGE = " (docs/swaps.md)";
+  private static final String PAGE = KnownError.OTHER_TRANSPORT.words();
   private static final String CHANGE_TLS =
       "; a cluster changes to or from TLS with synod.security = mixed" + PAGE;
 
-  static final String ONLY_TLS =
-      "the node that listens requires TLS, but the caller has no synod.keys" + CHANGE_TLS;
-  static final String NO_TLS =
-      "the caller uses TLS, but the node that listens has no synod.keys" + CHANGE_TLS;
+  static final String ONLY_TLS = KnownError.TLS_REQUIRED.words() + " synod.keys" + CHANGE_TLS;
+  static final String NO_TLS = KnownError.TLS_UNKNOWN.words() + " synod.keys" + CHANGE_TLS;
 
   private Mismatch() {}
 
@@ -29,7 +28,10 @@ final class Mismatch {
   }
 
   /** Whether a connection has ended for such a reason, and not because of the network. */
-  static boolean explains(String reason) {
-    return reason.endsWith(PAGE) || reason.startsWith(TLS_FAILED);
+  static boolean explains(KnownError error) {
+    return switch (error) {
+      case TLS_REQUIRED, TLS_UNKNOWN, TLS_FAILED, OTHER_TRANSPORT -> true;
+      default -> false;
+    };
   }
 }

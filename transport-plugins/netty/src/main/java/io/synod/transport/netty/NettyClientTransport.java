@@ -58,7 +58,8 @@ final class NettyClientTransport implements ClientTransport {
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, true, 0, connector.limits().maxFrame(),
         cluster, "");
     try {
-      connector.dial(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
+      int attempt = attempts.merge(node, 1, Integer::sum) - 1;
+      connector.dial(node, new AddressResolver.Attempt(attempt, Optional.empty()), loop,
           () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
     } catch (RejectedExecutionException e) {
       made.completeExceptionally(new TransportException(

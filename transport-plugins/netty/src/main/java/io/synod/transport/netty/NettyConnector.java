@@ -62,8 +62,8 @@ final class NettyConnector {
    * none of the name's addresses takes the connection.
    */
   void dial(
-      PeerAddress address, int attempt, EventLoop loop, Supplier<OutboundConnection> handlers,
-      BiConsumer<Channel, Throwable> then) {
+      PeerAddress address, AddressResolver.Attempt attempt, EventLoop loop,
+      Supplier<OutboundConnection> handlers, BiConsumer<Channel, Throwable> then) {
     resolver.resolve(address, attempt, loop, (resolved, failure) -> {
       if (failure != null) {
         then.accept(null, failure);

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.FastThreadLocal;
 import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
@@ -28,6 +29,7 @@ import io.synod.security.OfferedKeys;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.AcceptPace;
 import io.synod.transport.pipeline.TlsPort;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -66,7 +68,6 @@ final class NettyTransport implements Transport {
   private final NettyConnector connector;
   private final int threads;
   private final BatchEncoder encoder;
-  private final SideConnections sides;
   private final Map<NodeId, PeerQueue> outboxes = new LinkedHashMap<>();
   private final List<PeerQueue> dirty = new ArrayList<>();
   private volatile EventLoop outbound;
@@ -96,8 +97,8 @@ final class NettyTransport implements Transport {
         endpoint.self(), ThreadLocalRandom.current().nextLong() | 1, cluster, System::nanoTime,
         settings.get(NettySettings.IDLE_TIMEOUT).plus(settings.get(NettySettings.PING_INTERVAL)));
     this.encoder = new BatchEncoder(codec, ByteBufAllocator.DEFAULT);
-    this.sides = new SideConnections(loops, cluster, names, this::connection);
     this.listening = endpoint.listen();
+    FastThreadLocal.removeAll(); // else a thread of a web container would keep the class loader
   }
 
   @Override
@@ -168,7 +169,6 @@ final class NettyTransport implements Transport {
         onLoop(() -> line.moved(address));
       }
     });
-    sides.peers(addresses);
     known = outboxes.keySet().stream().map(NodeId::name).collect(Collectors.toUnmodifiableSet());
     if (inboundConnections != null) {
       inboundConnections.known(known);
@@ -183,12 +183,9 @@ final class NettyTransport implements Transport {
   }
 
   private PeerQueue outbox(NodeId peer, PeerAddress address) {
-    return new PeerQueue(peer, connection(peer, address, outbound, new Findings()));
-  }
-
-  private PeerConnection connection(
-      NodeId peer, PeerAddress address, EventLoop loop, PeerConnection.Listener owner) {
-    return new PeerConnection(endpoint, peer, address, connector, loop, log, policy.tls(), owner);
+    return new PeerQueue(peer,
+        new PeerConnection(
+            endpoint, peer, address, connector, outbound, log, policy.tls(), new Findings()));
   }
 
   private final class Findings implements PeerConnection.Listener {
@@ -208,6 +205,13 @@ final class NettyTransport implements Transport {
       if (inbound != null) {
         inbound.peers().onMessage(peer, loops.codecOf(outbound).decode(bytes));
       }
+    }
+
+    @Override
+    public Optional<InetAddress> callerAddress(NodeId peer) {
+      return Optional.ofNullable(inboundConnections).flatMap(all -> all.channelOf(peer))
+          .map(channel -> (InetSocketAddress) channel.remoteAddress())
+          .map(InetSocketAddress::getAddress);
     }
 
     /** While the peer's own connection is open, only one direction is broken. */
@@ -257,14 +261,6 @@ final class NettyTransport implements Transport {
       encoder.addTo(frame);
       frame.writeTo(free.get());
     }
-  }
-
-  @Override
-  public boolean sendAside(NodeId to, Message message) {
-    if (!closed) {
-      sides.send(to, message);
-    }
-    return true;
   }
 
   @Override

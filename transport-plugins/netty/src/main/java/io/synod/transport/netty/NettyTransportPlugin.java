@@ -15,6 +15,12 @@ import java.util.function.Supplier;
 
 /** The transport {@code netty}: TCP between nodes and from clients, over one port. */
 public final class NettyTransportPlugin implements Plugins.TransportPlugin {
+  static {
+    // The JDK keeps the classes of registered events forever, and so the class loader of a web
+    // application. The key is that of Synod's own copy of Netty, which no code has used yet.
+    System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+  }
+
   @Override
   public String name() {
     return "netty";

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
+import io.synod.api.message.KnownError;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
@@ -13,6 +14,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Handshake;
 import io.synod.codec.handshake.NameHolders;
 import io.synod.security.TlsMode;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,13 +57,11 @@ final class PeerConnection {
 
     NameHolders names();
 
-    /** Whether this is one of the {@link SideConnections}. */
-    default boolean isSide() {
-      return false;
-    }
-
     /** The peer has sent a message ahead of those on its own connection. */
     void ahead(NodeId peer, ByteBuffer bytes) throws MalformedException;
+
+    /** From where the peer has opened its own connection, while that lasts. */
+    Optional<InetAddress> callerAddress(NodeId peer);
 
     /** The port of the peer, which has accepted a connection before, has refused one. */
     void refused(NodeId peer);
@@ -87,6 +87,8 @@ final class PeerConnection {
   private Channel channel;
   private boolean isPlain;
   private int attempt;
+  /** The number of the first attempt after the last one that has reached the peer. */
+  private int afterWelcome;
   /** When the peer has last accepted a connection at its present address. */
   private OptionalLong welcomedAt = OptionalLong.empty();
   /** How many of the next attempts neither pause nor wait for a message. */
@@ -184,9 +186,7 @@ final class PeerConnection {
   void moved(PeerAddress to) {
     if (!to.equals(address)) {
       address = to;
-      if (!listener.isSide()) {
-        listener.names().moved(peer);
-      }
+      listener.names().moved(peer);
       welcomedAt = OptionalLong.empty();
       backoff.reset();
       if (channel != null) {
@@ -208,10 +208,12 @@ final class PeerConnection {
     state = State.CONNECTING;
     takes = true;
     Call call = new Call(address, tlsFailure);
-    Handshake.Hello usual = Handshake.Hello.ofPeer(
+    Handshake.Hello hello = Handshake.Hello.ofPeer(
         endpoint, connector.limits().maxFrame(), listener.cluster(), listener.names().run());
-    Handshake.Hello hello = listener.isSide() ? usual.aside() : usual;
-    through.dial(address, attempt++, loop,
+    // Behind a gateway the caller's address leads nowhere, so the name gets the first try.
+    Optional<InetAddress> caller =
+        attempt == afterWelcome ? Optional.empty() : listener.callerAddress(peer);
+    through.dial(address, new AddressResolver.Attempt(attempt++, caller), loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
 
@@ -320,13 +322,12 @@ final class PeerConnection {
       state = State.CONNECTED;
       mismatch = otherCluster;
       nameClash = clash;
-      if (!listener.isSide()) {
-        listener.names().reached(answer, channel::isActive);
-      }
+      listener.names().reached(answer, channel::isActive);
       tlsFailure.ifPresent(why ->
           log.warn("plain", peer, "sends to " + peer + " at " + called + " without TLS: " + why));
       backoff.reset();
       probes = 0;
+      afterWelcome = attempt;
       welcomedAt = OptionalLong.of(System.nanoTime());
       awaySince = OptionalLong.empty();
       if (pending.isEmpty()) {
@@ -343,20 +344,22 @@ final class PeerConnection {
 
     @Override
     public void fault(String reason) {
+      KnownError error = KnownError.of(reason);
       if (fallback.isPresent()) {
-        fallback = Optional.of(reason.equals(Mismatch.NO_TLS) ? "it has no synod.keys" : reason);
+        fallback = Optional.of(error == KnownError.TLS_UNKNOWN ? "it has no synod.keys" : reason);
         return;
       }
       // If the peer requires TLS, the first attempt shows what is wrong.
-      report(tlsFailure.filter(why -> reason.equals(Mismatch.ONLY_TLS)).orElse(reason));
+      report(tlsFailure.filter(why -> error == KnownError.TLS_REQUIRED).orElse(reason));
     }
 
     private void report(String reason) {
-      mismatch = Optional.of(reason).filter(Mismatch::explains)
+      KnownError error = KnownError.of(reason);
+      mismatch = Optional.of(reason).filter(any -> Mismatch.explains(error))
           .map(why -> endpoint.self() + " cannot connect to " + peer + ": " + why)
           .or(() -> otherCluster);
       nameClash = clash;
-      if (!reason.contains(Handshake.NO_MEMBER) || isAwayForLong()) {
+      if (error != KnownError.NOT_A_MEMBER || isAwayForLong()) {
         log.warn("line", peer, "closes the connection to " + peer + " at " + called + ": "
             + reason);
       }

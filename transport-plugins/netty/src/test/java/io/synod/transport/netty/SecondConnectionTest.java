@@ -1,7 +1,6 @@
 package io.synod.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.model.ClusterId;
@@ -50,19 +49,16 @@ class SecondConnectionTest {
   }
 
   @Test
-  void aSideConnectionNeedsNoLoopAndReplacesNothing() throws Exception {
-    try (TransportNode n2 = TransportNode.start(new NettyTransportPlugin(),
-        "c", "n2", new PeerAddress("127.0.0.1", 0), Settings.DEFAULTS)) {
-      n2.knows(n1);
-      n2.send(n1.id(), new ReadIndex(1));
-      assertThat(n1.next().message()).isEqualTo(new ReadIndex(1));
-      n2.busyWith(() -> {
-        n2.sendAside(n1.id(), new ReadIndex(2));
-        assertThatCode(() -> assertThat(n1.next().message()).isEqualTo(new ReadIndex(2)))
-            .doesNotThrowAnyException();
-      });
-      n1.sendAhead(N2, new ReadIndex(3)); // n2 reads that only from its usual connection
-      assertThat(n2.next().message()).isEqualTo(new ReadIndex(3));
+  void theSideConnectionOfAnEarlierReleaseReplacesNothing() throws Exception {
+    try (RawPeer usual = call(); RawPeer side = new RawPeer(n1.address())) {
+      delivers(usual, 1);
+      side.say(new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", ClusterId.NONE, true, 0)
+          .frame());
+      assertThat(side.answer().refusal()).isEmpty();
+
+      delivers(side, 2);
+
+      delivers(usual, 3);
     }
   }
 

@@ -102,20 +102,6 @@ final class OutboundRing {
     }
   }
 
-  /** Sends a message at once, on any thread, unless the peer is away or does not keep up. */
-  void sendAside(byte[] message) {
-    lock.lock();
-    try {
-      if (takes && backlog.isEmpty()) {
-        waiting.addAndGet(message.length);
-        backlog.add(message);
-        push();
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
   // Called by both threads, under the lock.
 
   private void push() {

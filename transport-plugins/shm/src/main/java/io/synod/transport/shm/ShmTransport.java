@@ -40,8 +40,6 @@ final class ShmTransport implements Transport {
   private volatile boolean closed;
   private RingPoller poller;
   private PollerThread pollerThread;
-  /** Only for the thread of {@link #sendAside}; null until it calls. */
-  private MessageCodec sideEncoder;
   private Message last;
   private byte[] encoded;
 
@@ -117,7 +115,9 @@ final class ShmTransport implements Transport {
       return;
     }
     if (message != last) {
-      encoded = encode(encoder, message);
+      ByteBuffer bytes = encoder.encode(message);
+      encoded = new byte[bytes.remaining()];
+      bytes.duplicate().get(encoded);
       last = message;
     }
     if (encoded.length > context.maxFrame()) {
@@ -126,23 +126,6 @@ final class ShmTransport implements Transport {
     } else if (channel.add(encoded)) {
       dirty.add(channel);
     }
-  }
-
-  @Override
-  public boolean sendAside(NodeId to, Message message) {
-    OutboundRing channel = channels.get(to);
-    if (channel != null && !closed) {
-      sideEncoder = sideEncoder == null ? codecs.get() : sideEncoder;
-      channel.sendAside(encode(sideEncoder, message));
-    }
-    return true;
-  }
-
-  private static byte[] encode(MessageCodec codec, Message message) {
-    ByteBuffer bytes = codec.encode(message);
-    byte[] copy = new byte[bytes.remaining()];
-    bytes.duplicate().get(copy);
-    return copy;
   }
 
   @Override

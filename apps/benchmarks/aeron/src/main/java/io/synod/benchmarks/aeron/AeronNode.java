@@ -23,11 +23,12 @@ final class AeronNode implements AutoCloseable {
   /** Forces the data of each recorded block without the file's metadata, as Synod does. */
   private static final int SYNC = 1;
 
-  private final CountingService service = new CountingService();
+  private final CountingService service;
   private final ClusteredMediaDriver driver;
   private final ClusteredServiceContainer container;
 
   AeronNode(int id, List<Integer> ports, Setup setup, Path shared) {
+    service = new CountingService(setup.delays(), id);
     Path directory = setup.directory();
     int sync = setup.durable() ? SYNC : 0;
     String aeronDirectory = shared.resolve("driver" + id).toString();

@@ -7,6 +7,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.synod.tools.load.MachineDelays;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,9 +16,16 @@ import org.agrona.DirectBuffer;
  */
 @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingService implements ClusteredService {
+  private final MachineDelays delays;
+  private final Runnable delay;
   private Cluster cluster;
   private long sum;
   private volatile long count;
+
+  CountingService(MachineDelays delays, int node) {
+    this.delays = delays;
+    this.delay = delays.at(node);
+  }
 
   long count() {
     return count;
@@ -31,6 +39,7 @@ final class CountingService implements ClusteredService {
   @Override
   public void onSessionMessage(ClientSession session, long timestamp, DirectBuffer buffer,
       int offset, int length, Header header) {
+    delay.run();
     sum = sum * 31 + length + buffer.getByte(offset);
     count = count + 1;
     if (session != null) {
@@ -53,7 +62,11 @@ final class CountingService implements ClusteredService {
   public void onTakeSnapshot(ExclusivePublication snapshot) {}
 
   @Override
-  public void onRoleChange(Cluster.Role role) {}
+  public void onRoleChange(Cluster.Role role) {
+    if (role == Cluster.Role.LEADER) {
+      delays.leads(cluster.memberId());
+    }
+  }
 
   @Override
   public void onTerminate(Cluster terminated) {}

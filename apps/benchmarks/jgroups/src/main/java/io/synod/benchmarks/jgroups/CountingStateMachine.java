@@ -10,8 +10,13 @@ import org.jgroups.raft.StateMachine;
 final class CountingStateMachine implements StateMachine {
   private static final byte[] NOTHING = {};
 
+  private final Runnable delay;
   private long sum;
   private volatile long count;
+
+  CountingStateMachine(Runnable delay) {
+    this.delay = delay;
+  }
 
   long count() {
     return count;
@@ -19,6 +24,7 @@ final class CountingStateMachine implements StateMachine {
 
   @Override
   public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
+    delay.run();
     sum = sum * 31 + length + data[offset];
     count = count + 1;
     return NOTHING;

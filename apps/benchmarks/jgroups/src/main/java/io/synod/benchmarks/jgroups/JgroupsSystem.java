@@ -39,9 +39,11 @@ final class JgroupsSystem implements ComparedSystem {
   static JgroupsSystem start(Setup setup, Wiring wiring) throws Exception {
     JgroupsSystem system = new JgroupsSystem();
     for (int i = 0; i < setup.nodes(); i++) {
-      system.add("n" + (i + 1), stack(i, wiring.addresses(), setup), wiring.keys(i));
+      system.add("n" + (i + 1), stack(i, wiring.addresses(), setup), wiring.keys(i),
+          new CountingStateMachine(setup.delays().at(i)));
     }
     system.awaitLeader();
+    setup.delays().leads(system.handles.indexOf(system.leader));
     if (setup.deployment().remote()) {
       int port = wiring.addresses().get(system.handles.indexOf(system.leader)).redis().port();
       system.client = Optional.of(new ClientStub(InetAddress.getLoopbackAddress(), port).start());
@@ -49,7 +51,8 @@ final class JgroupsSystem implements ComparedSystem {
     return system;
   }
 
-  private void add(String id, String stack, Optional<Path> keys) throws Exception {
+  private void add(String id, String stack, Optional<Path> keys, CountingStateMachine machine)
+      throws Exception {
     JChannel channel = new JChannel(
         new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)));
     channel.name(id);
@@ -57,7 +60,6 @@ final class JgroupsSystem implements ComparedSystem {
       channel.getProtocolStack().getTransport()
           .setSocketFactory(new DefaultSocketFactory(Keys.open(keys.get()).context()));
     }
-    CountingStateMachine machine = new CountingStateMachine();
     RaftHandle handle = new RaftHandle(channel, machine);
     handle.raftId(id);
     channels.add(channel);

@@ -8,8 +8,13 @@ import java.nio.ByteBuffer;
 /** Does the same work as the state machine in the benchmark of Synod: a count and a sum. */
 @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingStateMachine extends StateMachineAdapter {
+  private final Runnable delay;
   private long sum;
   private volatile long count;
+
+  CountingStateMachine(Runnable delay) {
+    this.delay = delay;
+  }
 
   long count() {
     return count;
@@ -19,6 +24,7 @@ final class CountingStateMachine extends StateMachineAdapter {
   public void onApply(Iterator entries) {
     while (entries.hasNext()) {
       ByteBuffer command = entries.getData();
+      delay.run();
       sum = sum * 31 + command.remaining() + command.get(command.position());
       count = count + 1;
       if (entries.done() != null) {

@@ -73,7 +73,7 @@ public final class JraftGroups implements ManyGroups {
   }
 
   private Node member(String group, int server) throws IOException {
-    CountingStateMachine machine = new CountingStateMachine();
+    CountingStateMachine machine = new CountingStateMachine(() -> {});
     machines.add(machine);
     NodeOptions options = JraftSystem.options(new Configuration(peers),
         Files.createDirectories(directory.resolve("" + server).resolve(group)), machine);

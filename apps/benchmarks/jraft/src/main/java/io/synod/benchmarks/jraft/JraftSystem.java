@@ -48,17 +48,18 @@ final class JraftSystem implements ComparedSystem {
     for (int i = 0; i < peers.size(); i++) {
       system.start(peers.get(i), wiring.addresses().get(i).listen().port(),
           new Configuration(peers), Files.createDirectories(setup.directory().resolve("" + i)),
-          setup.durable());
+          setup);
     }
     system.awaitLeader();
+    setup.delays().leads(system.members.indexOf(system.leader));
     return system;
   }
 
   private void start(
-      PeerId self, int port, Configuration founders, Path directory, boolean durable) {
-    CountingStateMachine machine = new CountingStateMachine();
+      PeerId self, int port, Configuration founders, Path directory, Setup setup) {
+    CountingStateMachine machine = new CountingStateMachine(setup.delays().at(machines.size()));
     NodeOptions options = options(founders, directory, machine);
-    options.getRaftOptions().setSync(durable);
+    options.getRaftOptions().setSync(setup.durable());
     RaftGroupService service = service(self, port, options);
     machines.add(machine);
     services.add(service);

@@ -49,7 +49,7 @@ final class ComparedRatis implements ComparedSystem {
     ComparedRatis system = new ComparedRatis();
     RaftGroup group = RaftGroup.valueOf(system.groupId, peers);
     for (int i = 0; i < setup.nodes(); i++) {
-      CountingStateMachine machine = new CountingStateMachine();
+      CountingStateMachine machine = new CountingStateMachine(setup.delays().at(i));
       system.machines.add(machine);
       system.servers.add(RatisServer.start(
           peers.get(i), addresses.get(i).listen().port(), group, setup.directory(), machine,
@@ -59,6 +59,7 @@ final class ComparedRatis implements ComparedSystem {
         .setParameters(tls(wiring.clientKeys())).setRaftGroup(group).build();
     RaftPeer leader = group.getPeer(system.client.io().send(Message.EMPTY).getServerId());
     system.leader = system.servers.get(peers.indexOf(leader));
+    setup.delays().leads(peers.indexOf(leader));
     system.remote = setup.deployment().remote();
     return system;
   }

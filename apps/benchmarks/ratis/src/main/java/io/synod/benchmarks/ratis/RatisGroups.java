@@ -55,7 +55,7 @@ public final class RatisGroups implements ManyGroups {
       GrpcConfigKeys.Server.setPort(properties, addresses.get(i).listen().port());
       RaftServer server = RaftServer.newBuilder().setServerId(peers.get(i).getId())
           .setProperties(properties).setStateMachineRegistry(group -> {
-            CountingStateMachine machine = new CountingStateMachine();
+            CountingStateMachine machine = new CountingStateMachine(() -> {});
             machines.add(machine);
             return machine;
           }).build();

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.conf.Parameters;
 
 /**
  * One server with its files in the working directory: {@code RatisProcess INDEX PORT,PORT,…}. The
@@ -35,7 +35,7 @@ final class RatisProcess {
     RaftGroup group =
         index < founders.size() ? RaftGroup.valueOf(GROUP, founders) : RaftGroup.valueOf(GROUP);
     RatisServer.start(peers(ports).get(index), Integer.parseInt(ports.get(index)), group,
-        Path.of("").toAbsolutePath(), new CountingStateMachine(), new RaftProperties(),
+        Path.of("").toAbsolutePath(), new CountingStateMachine(() -> {}), new RaftProperties(),
         new Parameters());
     Thread.currentThread().join();
   }

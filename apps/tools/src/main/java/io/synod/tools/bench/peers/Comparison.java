@@ -3,6 +3,7 @@ package io.synod.tools.bench.peers;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.peers.OneSystem.News;
+import io.synod.tools.load.MachineDelays;
 import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Report;
@@ -34,6 +35,7 @@ public final class Comparison {
   private final Map<String, String> classPaths = new LinkedHashMap<>();
   private final BenchPlan plan;
   private final List<Load> loads;
+  private final MachineDelays delays;
   private final long warmUpMillis;
   private final ComparisonReport results;
   private final PrintWriter progress;
@@ -43,10 +45,12 @@ public final class Comparison {
    *
    * @param progress gets a line for each result as soon as it is known
    */
-  public Comparison(BenchPlan plan, Collection<String> names, List<Load> loads, long warmUpMillis,
-      ComparisonReport results, PrintWriter progress) throws IOException {
+  public Comparison(BenchPlan plan, Collection<String> names, List<Load> loads,
+      MachineDelays delays, long warmUpMillis, ComparisonReport results, PrintWriter progress)
+      throws IOException {
     this.plan = plan;
     this.loads = loads;
+    this.delays = delays;
     this.warmUpMillis = Traffic.isTrial(plan.millis()) ? 0 : warmUpMillis;
     this.results = results;
     this.progress = progress;
@@ -92,7 +96,13 @@ public final class Comparison {
       }
       Collections.reverse(order); // no system always follows the same one
     }
-    return results.report();
+    if (!delays.slowsEachCommand()) {
+      return results.report();
+    }
+    run.show("the state machine alone");
+    long alone = Math.round(delays.rateAlone(plan.millis()));
+    return results.report().put("machineAlone", alone)
+        .line("The state machine alone applies " + Numbers.whole(alone) + " commands/s");
   }
 
   private void measureRound(Run run, String system) throws IOException, InterruptedException {
@@ -165,7 +175,7 @@ public final class Comparison {
     plan.keys().forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
         "" + plan.nodes(), "" + plan.millis(), files.toString(), "" + plan.durable(),
-        plan.deployment().text(), "" + warmUpMillis));
+        plan.deployment().text(), "" + warmUpMillis, delays.text()));
     loads.forEach(load -> command.add(load.text()));
     return command;
   }

@@ -3,6 +3,7 @@ package io.synod.tools.bench.peers;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.Deployment;
+import io.synod.tools.load.MachineDelays;
 import io.synod.tools.load.Plateau;
 import io.synod.tools.load.StolenTime;
 import io.synod.tools.load.Stretch;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * The process that measures one system under several loads: {@code OneSystem NAME NODES MILLIS
- * DIRECTORY DURABLE DEPLOYMENT WARM_UP_MILLIS LOAD...}.
+ * DIRECTORY DURABLE DEPLOYMENT WARM_UP_MILLIS DELAYS LOAD...}.
  */
 public final class OneSystem {
   static final int ATTEMPTS = 3;
@@ -64,9 +65,9 @@ public final class OneSystem {
     int nodes = Integer.parseInt(args[1]);
     long millis = Long.parseLong(args[2]);
     long warmUpMillis = Long.parseLong(args[6]);
-    List<Load> loads = Stream.of(args).skip(7).map(Load::of).toList();
-    Setup setup = new Setup(
-        nodes, run.directory(), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
+    List<Load> loads = Stream.of(args).skip(8).map(Load::of).toList();
+    Setup setup = new Setup(nodes, run.directory(), Boolean.parseBoolean(args[4]),
+        Deployment.of(args[5]), MachineDelays.of(args[7]));
     ComparedSystem.Provider provider = provider(args[0]);
     Optional<String> lacks = provider.lacks(setup.deployment());
     if (lacks.isPresent()) {

@@ -44,12 +44,13 @@ final class SynodSystem implements ComparedSystem {
 
     @Override
     public ComparedSystem start(Setup setup, Wiring wiring) throws InterruptedException {
-      ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
+      ClusterStateMachines clusterStateMachines = new ClusterStateMachines(setup.delays());
       LocalCluster cluster = new LocalCluster(
           "bench", setup.nodes(), wiring, setup.directory(), keys(), clusterStateMachines,
           new SynodStarter());
       cluster.start();
       int leader = cluster.awaitLeader(); // the clients of the other systems use it, too
+      setup.delays().leads(leader);
       return new SynodSystem(cluster, clusterStateMachines, cluster.node(leader),
           setup.deployment().remote()
               ? Optional.of(wiring.client("bench", leader)) : Optional.empty());

@@ -90,8 +90,7 @@ public final class ConfigurationChecks {
    * instances. If such a message were larger than a frame, it would be dropped again and again.
    */
   private void checkFrame() {
-    long instance = Math.max(
-        settings.get(BroadcastSettings.BATCH_BYTES), settings.get(ReplicationSettings.MAX_COMMAND));
+    long instance = RoomForCommands.instanceBytes(settings);
     long window = settings.get(BroadcastSettings.WINDOW) * instance;
     long run = Math.max(RUN_BYTES, settings.get(BroadcastSettings.CATCH_UP_BYTES)) + instance;
     if (window > Phase1c.MAX_WINDOW_BYTES) {

@@ -76,9 +76,7 @@ public final class EarlierReading {
     Map<String, String> texts = new HashMap<>();
     try {
       YAMLConfiguration configuration = new YAMLConfiguration();
-      LoaderOptions options = new LoaderOptions();
-      options.setWarnOnDuplicateKeys(false);
-      configuration.read(new StringReader(yaml), options);
+      configuration.read(new StringReader(yaml), quiet());
       configuration.getKeys().forEachRemaining(key -> texts.put(
           PropertiesFile.withoutInvisibleEnds(key.replace("..", ".")),
           joined(configuration.getProperty(key))));
@@ -87,6 +85,16 @@ public final class EarlierReading {
       now.forEach((key, entry) -> texts.put(key, entry.text()));
     }
     return texts;
+  }
+
+  private static LoaderOptions quiet() {
+    LoaderOptions options = new LoaderOptions();
+    try {
+      options.setWarnOnDuplicateKeys(false);
+      return options;
+    } catch (NoSuchMethodError olderVersionOfTheApplication) {
+      return options;
+    }
   }
 
   private static String joined(Object value) {

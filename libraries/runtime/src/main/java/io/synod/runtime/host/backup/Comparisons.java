@@ -7,6 +7,7 @@ import io.synod.host.directory.Wire;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +24,10 @@ public final class Comparisons {
         to.writeUTF(hash.sha256());
       }, out);
       write(result.missing(), (why, to) -> to.writeUTF(why), out);
+      if (!result.differingParts().isEmpty() || !result.reorderedParts().isEmpty()) { // level 6
+        Wire.list(result.differingParts(), (part, to) -> to.writeUTF(part), out);
+        Wire.list(result.reorderedParts(), (part, to) -> to.writeUTF(part), out);
+      }
     });
   }
 
@@ -30,7 +35,11 @@ public final class Comparisons {
   public static StateComparison decode(byte[] bytes) {
     return Wire.decode(bytes, in -> new StateComparison(InstanceId.of(in.readLong()),
         read(in, from -> new StateComparison.Hash(from.readUTF(), from.readUTF())),
-        read(in, from -> from.readUTF())));
+        read(in, from -> from.readUTF()), parts(in), parts(in)));
+  }
+
+  private static List<String> parts(DataInputStream in) throws IOException {
+    return in.available() == 0 ? List.of() : Wire.list(in, from -> from.readUTF());
   }
 
   private static <T> void write(Map<NodeId, T> values, Wire.Writer<T> writer, DataOutputStream out)

@@ -30,7 +30,9 @@ public record UnpackedBackup(SnapshotHead head, Optional<Path> files, InputStrea
   public static UnpackedBackup of(InputStream backup, Path directory) throws IOException {
     BackupReader reader = BackupReader.open(backup);
     BufferedInputStream content = new BufferedInputStream(reader.content(), BUFFER);
-    List<SnapshotFile> files = Manifest.take(content).files();
+    Manifest manifest = Manifest.take(content);
+    manifest.createDirectoriesIn(directory);
+    List<SnapshotFile> files = manifest.files();
     for (SnapshotFile file : files) {
       try (OutputStream out = Files.newOutputStream(directory.resolve(file.name()))) {
         for (long left = file.length(); left > 0; left -= BUFFER) {

@@ -3,6 +3,7 @@ package io.synod.runtime.node.io;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
+import io.synod.replication.machine.MachineRunner.Hook;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -31,7 +33,9 @@ public final class HiddenMethods {
   /** Of holders between two machines, such as a lambda that has captured a reference. */
   private static final int MAX_HOLDERS = 3;
   private static final List<Method> OPTIONAL = Stream.of(DiskStateMachine.class.getMethods())
-      .filter(Method::isDefault).sorted(Comparator.comparing(Method::getName)).toList();
+      .filter(Method::isDefault)
+      .filter(method -> method.getReturnType() != StateMachine.Extras.class) // none is needed
+      .sorted(Comparator.comparing(Method::getName)).toList();
 
   private final Set<StateMachine> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Hiding> found = new ArrayList<>();
@@ -92,6 +96,16 @@ public final class HiddenMethods {
   }
 
   /** The type whose code runs; empty if the machine lacks that method. */
+  /** Those for which that machine does not simply inherit the default. */
+  public static Set<Hook> overriddenBy(StateMachine machine) {
+    Set<String> names = OPTIONAL.stream()
+        .filter(method -> !ownerOf(method, machine).equals(Optional.of(StateMachine.class)))
+        .map(Method::getName).collect(Collectors.toSet());
+    Set<Hook> hooks = EnumSet.allOf(Hook.class);
+    hooks.removeIf(hook -> Collections.disjoint(names, hook.methods()));
+    return hooks;
+  }
+
   private static Optional<Class<?>> ownerOf(Method method, StateMachine machine) {
     try {
       return Optional.of(machine.getClass()

@@ -1,6 +1,5 @@
 package io.synod.runtime.node.io;
 
-import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
@@ -14,7 +13,6 @@ import io.synod.runtime.node.monitor.Measurements;
 import io.synod.serving.LoopTask;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -39,7 +37,6 @@ public final class ProcessOutput implements DurabilityRule.Output {
   private Measurements measurements = Measurements.NONE;
   private PassiveAcceptorThreads passives;
   private Predicate<NodeId> sendsTo = id -> true;
-  private BiConsumer<NodeId, Message> heartbeats = (to, message) -> {};
   private BooleanSupplier needsVotesOfPeers = () -> false;
   private LongSupplier turns = () -> 0;
   private long checkpoint = NONE;
@@ -91,17 +88,6 @@ public final class ProcessOutput implements DurabilityRule.Output {
     turns = turn;
   }
 
-  /** Sets who sees the heartbeats that leave. */
-  public void onHeartbeat(BiConsumer<NodeId, Message> receiver) {
-    heartbeats = receiver;
-  }
-
-  private void sent(NodeId to, Message message) {
-    if (message instanceof ElectionMessage.Alive) {
-      heartbeats.accept(to, message);
-    }
-  }
-
   /** What the algorithms of the node use. */
   public DurabilityRule effects() {
     return effects;
@@ -136,7 +122,6 @@ public final class ProcessOutput implements DurabilityRule.Output {
     boolean taken = passives != null && passives.take(to, message);
     if (!taken && sendsTo.test(to)) {
       transport.send(to, message);
-      sent(to, message);
     }
   }
 
@@ -144,7 +129,6 @@ public final class ProcessOutput implements DurabilityRule.Output {
   public void sendAhead(NodeId to, Message message) {
     if (sendsTo.test(to)) {
       transport.sendAhead(to, message);
-      sent(to, message);
     }
   }
 

@@ -5,6 +5,7 @@ import io.synod.api.effect.Effects;
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
+import io.synod.api.format.Feature;
 import io.synod.api.model.InstanceId;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
@@ -96,7 +97,11 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
 
   /** Starts the first snapshot of a new store, with the files of the present state. */
   public SnapshotStore.Sink firstSnapshot(Storage storage, InstanceId last) throws IOException {
-    return place.begin().finish().create(SnapshotThread.placeOf(machine, storage), last);
+    return files().create(SnapshotThread.placeOf(machine, storage), last);
+  }
+
+  private StatePlace.Ready files() throws IOException {
+    return place.begin(Feature.HIGHEST_LEVEL).finish();
   }
 
   /**
@@ -106,7 +111,7 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
   public InputStream whole(InstanceId last, Supplier<SnapshotContent> state) throws IOException {
     if (place.store().newest().filter(newest -> newest.last().equals(last)).isEmpty()) {
       SnapshotContent content = state.get();
-      try (SnapshotStore.Sink sink = place.begin().finish().create(place, last)) {
+      try (SnapshotStore.Sink sink = files().create(place, last)) {
         content.writeTo(sink.stream());
         sink.commit();
       } finally {
@@ -119,7 +124,7 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
   public void close() {
     watchdog.close();
     if (snapshots != null) {
-      snapshots.close();
+      snapshots.close(Runnable::run);
     }
   }
 }

@@ -21,9 +21,10 @@ final class ReuseCheck extends ForwardingStateMachine {
   private final StateMachine machine;
   private final MachineHistories.History history;
   /** This node's number among the users of the instance; 0 until it changes the state. */
-  private int user;
+  /** The loop reads these two. */
+  private volatile int user;
+  private volatile Origin origin = Origin.GIVEN;
   private int compared;
-  private Origin origin = Origin.GIVEN;
 
   /** What is known about the state on which this node applies its log. */
   private enum Origin { GIVEN, SNAPSHOT, NOT_EMPTY }

@@ -68,8 +68,12 @@ public final class TransportNetwork implements PeerNetwork {
 
   @Override
   public Duration timeToBeCalled() {
-    return hosted ? Duration.ZERO : longestPause(config)
-        .plus(PeerNetwork.timeToBeCalledBy(config.settings()));
+    return hosted ? Duration.ZERO : timeToBeCalled(config);
+  }
+
+  /** The same for a single node with this configuration. */
+  public static Duration timeToBeCalled(NodeConfig config) {
+    return longestPause(config).plus(PeerNetwork.timeToBeCalledBy(config.settings()));
   }
 
   /** How long the transport may wait before it calls a lost peer again. */

@@ -2,6 +2,7 @@ package io.synod.runtime.node.listener;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeListener;
 import io.synod.callbacks.CallbackExecutor;
 import java.util.ArrayList;
@@ -19,9 +20,14 @@ final class ListenerCalls {
    *
    * @param led the fencing token, while the node leads
    */
-  record State(Optional<Long> led, Era era, Configuration configuration, boolean caughtUp) {
+  record State(Optional<Long> led, Optional<NodeId> leader, Era era, Configuration configuration,
+      boolean caughtUp) {
     State withoutLead() {
-      return new State(Optional.empty(), era, configuration, caughtUp);
+      return new State(Optional.empty(), leader, era, configuration, caughtUp);
+    }
+
+    State stopped() {
+      return new State(Optional.empty(), Optional.empty(), era, configuration, caughtUp);
     }
   }
 
@@ -81,8 +87,12 @@ final class ListenerCalls {
 
   /** Whether the listener would notice the end of a leadership. */
   boolean followsLeadership() {
+    return overrides("leadershipLost") || overrides("leaderChanged", Optional.class);
+  }
+
+  private boolean overrides(String method, Class<?>... parameters) {
     try {
-      return listener.getClass().getMethod("leadershipLost").getDeclaringClass()
+      return listener.getClass().getMethod(method, parameters).getDeclaringClass()
           != NodeListener.class;
     } catch (NoSuchMethodException | LinkageError e) { // the class is closed to reflection
       return true;
@@ -119,11 +129,15 @@ final class ListenerCalls {
       warn(Optional.empty());
       calls.add(() -> listener.warnThrough(this::warn));
     }
-    if (before == null || !before.era.equals(now.era)) {
+    if (before == null || !before.era.equals(now.era)
+        || !before.configuration.equals(now.configuration)) {
       calls.add(() -> listener.configurationChanged(now.era, now.configuration));
     }
     if (now.caughtUp && (before == null || !before.caughtUp)) {
       calls.add(listener::caughtUp);
+    }
+    if (before == null || !before.leader.equals(now.leader)) {
+      calls.add(() -> listener.leaderChanged(now.leader));
     }
     if (now.led.isPresent() && !sameLead) {
       calls.add(() -> listener.leadershipGained(now.led.get()));

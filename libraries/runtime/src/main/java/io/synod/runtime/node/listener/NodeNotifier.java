@@ -1,7 +1,6 @@
 package io.synod.runtime.node.listener;
 
 import io.synod.api.model.Configuration;
-import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeListener;
 import io.synod.api.reconfig.ConfigurationSource;
@@ -113,24 +112,22 @@ public final class NodeNotifier {
       awaitIndex();
     }
     core.tenure().requestToken();
-    Optional<Long> led = core.tenure().token();
-    Era era = configurations.active();
-    if (!led.equals(state.led()) || !era.equals(state.era()) || isCaughtUp() != state.caughtUp()) {
-      tell(current());
+    State now = current();
+    if (!now.equals(state)) {
+      tell(now);
     }
   }
 
   /** The node has stopped, so it does not lead any more. */
   public void ended() {
     if (state != null) {
-      tell(state.withoutLead());
+      tell(state.stopped());
     }
   }
 
   private State current() {
-    Era era = configurations.active();
-    return new State(core.tenure().token(), era, configurations.configuration(era),
-        isCaughtUp());
+    return new State(core.tenure().token(), core.tenure().leader(), configurations.active(),
+        configurations.activeConfiguration(), isCaughtUp());
   }
 
   private boolean isCaughtUp() {

@@ -15,6 +15,7 @@ import io.synod.serving.MessageSizes;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,11 +46,6 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
      * callers.
      */
     void end() throws StorageException;
-
-    /** What the loop does now, as a sentence for its log; may be empty. Called on any thread. */
-    default String current() {
-      return "";
-    }
   }
 
   private static final SafeLog LOG = SafeLog.of(EventLoop.class);
@@ -237,12 +233,10 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   @Override
   public void stuck(long seconds, Watchdog.Stack where) {
     if (turns.get() <= 1 && seconds < LONG_START_SECONDS) {
-      return; // the first turn reads the snapshot and the journal
+      return; // the first turn reads the journal
     }
     LOG.warn("[{}] this node has been busy with one step for {} s and answers no requests until it"
-        + " ends. {}If the stack trace shows your state machine, that call takes too long: see"
-        + " docs/user-code.md. If it shows files, check the disk",
-        name, seconds, turn.current(), where);
+        + " ends. If the stack trace shows files, check the disk", name, seconds, where);
   }
 
   /** Called after tasks were added, on the same thread. */
@@ -276,7 +270,8 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
         return true;
       }
     } catch (Throwable e) {
-      failure = Optional.of(e);
+      // A task that waits is cancelled by a stop.
+      failure = stopping && e instanceof CancellationException ? Optional.empty() : Optional.of(e);
     }
     ended = true;
     abandonQueued();

@@ -1,42 +1,33 @@
 package io.synod.runtime.node.loop;
 
 import io.synod.api.effect.Timers;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
- * A few threads for the loops of many nodes. A loop with work gets one turn, and then queues behind
- * the others. For each thread that a long turn holds, the pool has one more. So a slow or stuck
- * state machine takes no thread from other groups.
+ * A few threads for the loops of many nodes, and a few for their state machines. A loop with work
+ * gets one turn, and then queues behind the others.
  */
 public final class LoopPool implements AutoCloseable {
   private static final long LOOK_MILLIS = 100;
-  /** A thread that runs may only lack a processor, and then more threads would do harm. */
-  private static final long RUNNING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   /** Long sleeps end at multiples of this, so that one wake-up serves the alarms of many loops. */
   private static final long TICK_NANOS = 1 << 22;
   private static final long LONG_SLEEP_NANOS = 8 * TICK_NANOS;
-  private static final int MAX_MORE = 512;
   private static final int CROWD_PER_THREAD = 32;
-  private static final long SPARE_SECONDS = 10;
 
   private final int size = Math.max(2, Runtime.getRuntime().availableProcessors());
-  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+  private final ElasticThreads turns;
+  private final ElasticThreads machines;
   private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor alarms;
   private final RoundQueue rounds;
   private final Outlet outlet;
-  private final LongSupplier turnClock;
 
   /** {@code name} begins the names of the threads. {@code host} carries the loops' messages. */
   @SuppressWarnings("FutureReturnValueIgnored") // resizing does not fail
@@ -47,10 +38,9 @@ public final class LoopPool implements AutoCloseable {
 
   /** Measures the turns with that clock, and leaves it to the caller to {@link #resize}. */
   LoopPool(String name, EventLoop host, LongSupplier turnClock) {
-    this.turnClock = turnClock;
-    threads = new ThreadPoolExecutor(size, size, SPARE_SECONDS, TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
-        new ThreadPoolExecutor.DiscardPolicy());
+    turns = new ElasticThreads(name + "-groups", size, turnClock);
+    machines = new ElasticThreads(name + "-machines", size, turnClock);
+    threads = turns.executor();
     rounds = new RoundQueue(threads, task -> host.post(task::run), host::isBehind);
     outlet = new Outlet(threads);
     alarms = new ScheduledThreadPoolExecutor(1, task -> {
@@ -61,30 +51,27 @@ public final class LoopPool implements AutoCloseable {
     alarms.setRemoveOnCancelPolicy(true);
   }
 
-  /**
-   * A pause of the JVM makes all turns look long. The threads that it adds must end also while
-   * there is work for them, or they would leave the loop of the host no processor time.
-   */
   void resize() {
-    workers.forEach(Worker::noteLongTurn);
-    int needed = sizeWith(Worker::isHeld);
-    int allowed = Math.max(needed, sizeWith(Worker::mayTakeLong));
-    threads.setMaximumPoolSize(Math.max(allowed, threads.getCorePoolSize()));
-    threads.setCorePoolSize(needed);
-    threads.setMaximumPoolSize(allowed);
+    turns.resize();
+    machines.resize();
   }
 
   int spareThreads() {
-    return threads.getCorePoolSize() - size;
+    return turns.spare();
   }
 
-  private int sizeWith(Predicate<Worker> replaced) {
-    return size + (int) Math.min(workers.stream().filter(replaced).count(), MAX_MORE);
+  /** For the state machine of one group. */
+  public Executor machine() {
+    ElasticThreads.User user = machines.new User();
+    return task -> machines.executor().execute(() -> user.run(() -> {
+      task.run();
+      return true;
+    }));
   }
 
   /** For how long the present turn of a loop of a pool has run; 0 if there is none. Any thread. */
   public static long turnNanos(EventLoop loop) {
-    return loop.thread() instanceof Worker worker ? worker.busyNanos() : 0;
+    return ElasticThreads.busyNanos(loop.thread());
   }
 
   /** Whether many loops wait for their turn. Any thread. */
@@ -111,56 +98,11 @@ public final class LoopPool implements AutoCloseable {
   public void close() {
     alarms.shutdownNow();
     threads.shutdown();
-  }
-
-  private final class Worker extends Thread {
-    private static final long IDLE = Long.MIN_VALUE;
-
-    private volatile long busySince = IDLE;
-    /** Null between turns. */
-    private volatile Share share;
-
-    Worker(Runnable task, String name) {
-      super(task, name);
-      setDaemon(true);
-    }
-
-    @Override
-    public void run() {
-      workers.add(this);
-      try {
-        super.run();
-      } finally {
-        workers.remove(this);
-      }
-    }
-
-    boolean isHeld() {
-      return busyNanos() >= (mayTakeLong() ? WAITING_NANOS : RUNNING_NANOS);
-    }
-
-    void noteLongTurn() {
-      Share current = share;
-      if (current != null && busyNanos() >= RUNNING_NANOS) {
-        current.slowUntil = turnClock.getAsLong() + TimeUnit.SECONDS.toNanos(SPARE_SECONDS);
-      }
-    }
-
-    /** Whether it waits within a turn, or runs a loop that has had a long turn lately. */
-    boolean mayTakeLong() {
-      Share current = share;
-      return current != null && (current.slowUntil - turnClock.getAsLong() > 0
-          || getState() == State.WAITING || getState() == State.TIMED_WAITING);
-    }
-
-    long busyNanos() {
-      long since = busySince;
-      return since == IDLE ? 0 : turnClock.getAsLong() - since;
-    }
+    machines.executor().shutdown();
   }
 
   /** One loop. It is in the queue or running at most once. */
-  private final class Share implements LoopRunner, Runnable {
+  private final class Share implements LoopRunner, Runnable, BooleanSupplier {
     private static final int IDLE = 0;
     private static final int SCHEDULED = 1;
     /** Also woken since its turn has begun. */
@@ -172,8 +114,7 @@ public final class LoopPool implements AutoCloseable {
     private volatile Thread running;
     private ScheduledFuture<?> alarm;
     private long alarmNanos;
-    /** For the thread that resizes the pool. */
-    private long slowUntil = turnClock.getAsLong();
+    private final ElasticThreads.User user = turns.new User();
 
     Share(EventLoop loop) {
       this.loop = loop;
@@ -194,21 +135,22 @@ public final class LoopPool implements AutoCloseable {
 
     @Override
     public void run() {
-      Worker worker = (Worker) Thread.currentThread();
       state.set(SCHEDULED);
-      worker.busySince = turnClock.getAsLong();
-      worker.share = this;
-      running = worker;
-      // The timer of an alarm may be cancelled, and the task of a wake-up may have run already.
-      boolean goesOn = !loop.hasWork() && loop.sleepNanos() > 0 || loop.runTurn();
-      running = null;
-      worker.share = null;
-      worker.busySince = Worker.IDLE;
+      boolean goesOn = user.run(this);
       if (!goesOn) {
         cancelAlarm(); // it stays scheduled, and so is never run again
       } else if (loop.hasWork() || !setAlarm() || !state.compareAndSet(SCHEDULED, IDLE)) {
         threads.execute(this);
       }
+    }
+
+    @Override
+    public boolean getAsBoolean() {
+      running = Thread.currentThread();
+      // The timer of an alarm may be cancelled, and the task of a wake-up may have run already.
+      boolean goesOn = !loop.hasWork() && loop.sleepNanos() > 0 || loop.runTurn();
+      running = null;
+      return goesOn;
     }
 
     /** Returns false if a timer is due already. An earlier alarm is kept, as that is cheaper. */

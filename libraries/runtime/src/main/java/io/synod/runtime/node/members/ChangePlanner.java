@@ -11,6 +11,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
+import io.synod.peers.fitness.Fitness;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.rules.ConfigurationRules;
@@ -57,7 +58,7 @@ final class ChangePlanner {
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.refused(member).ifPresent(refusals::add));
     refuseIfSame(before, after, joining);
-    Verdict verdict = rules.judge(before, after, id -> isAvailable(id, joining));
+    Verdict verdict = rules.judge(before, after, id -> votesForChange(id, joining));
     refusals.addAll(verdict.refusals());
     warnings.addAll(verdict.inherited());
     if (refusals.isEmpty()) {
@@ -123,11 +124,11 @@ final class ChangePlanner {
 
   /** New members count as available, because the change waits for them. */
   private boolean isAvailable(NodeId id, Set<NodeId> joining) {
-    boolean countsAsFailed =
-        facts.status().tolerance().filter(now -> now.silent().contains(id)).isPresent();
-    return joining.contains(id) || !countsAsFailed && memberStatus(id)
-        .filter(member -> Tolerance.isAvailable(facts.status().configuration(), member))
-        .isPresent();
+    return joining.contains(id) || facts.unfit(id).isEmpty();
+  }
+
+  private boolean votesForChange(NodeId id, Set<NodeId> joining) {
+    return joining.contains(id) || facts.member(id).filter(Fitness::votesForChange).isPresent();
   }
 
   private Optional<MemberStatus> memberStatus(NodeId id) {
@@ -135,16 +136,20 @@ final class ChangePlanner {
   }
 
   private void compare(FaultTolerance now, FaultTolerance then, Configuration after) {
-    if (now.smallestLoss().isEmpty() && !rules.tolerance(now.configuration())
-        .decidesWithout(Set.copyOf(now.silent()))) {
-      refusals.add("the service has stopped: " + now.silent()
+    List<NodeId> away = now.silent().stream().filter(id -> !votesForChange(id, Set.of())).toList();
+    Tolerance present = rules.tolerance(now.configuration());
+    if (!present.survives(Set.copyOf(away)) && !present.decidesWithout(Set.copyOf(away))) {
+      refusals.add("the service has stopped: " + away
           + " do not answer or have no vote, and the other acceptors are not a quorum");
     }
+    after.ids().forEach(id -> facts.member(id).flatMap(Fitness::sickDisk).ifPresent(
+        why -> warnings.add(id + " " + why.text() + ", so commands cannot count on it")));
     if (then.tolerates() == 0 && now.tolerates() > 0) {
       warnings.add("the new configuration tolerates no failure: the loss of " + then.smallestLoss()
           + " stops the service");
     }
-    List<NodeId> absent = then.silent().stream().filter(after::mayLead).toList();
+    List<NodeId> absent =
+        then.silent().stream().filter(id -> after.mayLead(id) && away.contains(id)).toList();
     if (!absent.isEmpty() && after.members().stream().anyMatch(m -> m.role() == Role.PASSIVE)) {
       warnings.add(absent + " do not answer. After the change they can get the log only from"
           + " another process, and no longer from the passive acceptors");

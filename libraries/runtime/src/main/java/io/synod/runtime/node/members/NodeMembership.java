@@ -1,6 +1,7 @@
 package io.synod.runtime.node.members;
 
 import io.synod.api.effect.Clock;
+import io.synod.api.format.Feature;
 import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -8,25 +9,31 @@ import io.synod.api.membership.ChangePlan;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Membership;
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.message.ClientMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
+import io.synod.api.transport.PeerAddress;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.runtime.node.request.LoopQuery;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -76,6 +83,7 @@ public final class NodeMembership implements Membership {
   }
 
   private Configuration completed(Change change, Configuration wanted, int logFormat) {
+    requireReadableNames(wanted, logFormat);
     Plugins.Consensus own = services.config.module(Slot.CONSENSUS, Plugins.Consensus.class);
     if (change instanceof Change.Mode && own.mode().isEmpty()) {
       throw new IllegalArgumentException(Slot.CONSENSUS.key() + " = " + own.name()
@@ -83,6 +91,14 @@ public final class NodeMembership implements Membership {
     }
     return RequestedQuorums.areNamedBy(change)
         ? RequestedQuorums.completed(wanted, services.config, logFormat) : wanted;
+  }
+
+  /** A leader of an earlier release could not read the request. A new log is about to rise. */
+  private static void requireReadableNames(Configuration wanted, int level) {
+    Optional<String> refusal = Feature.refusalOfNames(wanted.ids(), level);
+    if (refusal.isPresent() && level > Feature.NEW_LOG) {
+      throw new IllegalArgumentException(refusal.get());
+    }
   }
 
   private CompletionStage<PlanInput> facts() {
@@ -94,7 +110,7 @@ public final class NodeMembership implements Membership {
    * supplier throws the refusal, if there is one.
    */
   private CompletionStage<Supplier<VariantChange>> lookUp(Change.Variant variant) {
-    return CompletableFuture.supplyAsync(() -> {
+    return aside("variant", () -> {
       try {
         VariantChange change = new VariantChange(services.config, variant);
         return () -> change;
@@ -103,7 +119,7 @@ public final class NodeMembership implements Membership {
           throw e;
         };
       }
-    }, task -> new Thread(task, "synod-" + services.config.node() + "-variant").start());
+    });
   }
 
   private CompletionStage<ChangePlan> plan(VariantChange change, PlanInput facts) {
@@ -142,8 +158,52 @@ public final class NodeMembership implements Membership {
     if (change instanceof Change.Variant variant) {
       return lookUp(variant).thenCompose(found -> status().thenCompose(
           status -> changeVariant(expected, variant, found, status, progress)));
+    } else if (change instanceof Change.Add add && add.seat().id().equals(services.config.node())) {
+      return caller.<Optional<List<PeerAddress>>>ask(query -> query.answer(membersToAsk()))
+          .thenCompose(others -> others.map(those -> addSelf(expected, add, those, progress))
+              .orElseGet(() -> request(expected, change, change::applyTo, progress)));
     }
     return request(expected, change, change::applyTo, progress);
+  }
+
+  /** Empty if this node is a member. The file of an empty node may name it although it is none. */
+  private Optional<List<PeerAddress>> membersToAsk() {
+    NodeStatus status = core.report().status();
+    NodeId self = status.node();
+    if (status.configuration().member(self).isPresent() && !core.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<NodeId, PeerAddress> known = new TreeMap<>(services.config.members());
+    status.configuration().members().stream().filter(Member::isProcess).forEach(
+        member -> known.put(member.id(), PeerAddress.parse(member.acceptor().getAuthority())));
+    known.remove(self);
+    known.values().remove(services.config.listen()); // that of a former member
+    return Optional.of(List.copyOf(known.values()));
+  }
+
+  private CompletionStage<ChangeOutcome> addSelf(
+      Optional<Era> expected, Change.Add add, List<PeerAddress> others, Consumer<String> progress) {
+    if (others.isEmpty()) {
+      return refused(add.seat().id() + " knows no member to ask: name one in "
+          + RuntimeSettings.MEMBERS.key() + ", or request the change at a member");
+    }
+    OwnAddition addition = new OwnAddition(services.config,
+        new ClientMessage.Join(add.seat().toString(), expected),
+        step -> caller.ask(query -> {
+          services.completions.run(() -> progress.accept(step));
+          query.answer(step);
+        }));
+    return aside("join", () -> addition.at(others))
+        .thenCompose(outcome -> caller.ask(query -> query.answer(outcome)));
+  }
+
+  /** For work that blocks. */
+  private <T> CompletionStage<T> aside(String purpose, Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, task -> {
+      Thread thread = new Thread(task, "synod-" + services.config.node() + "-" + purpose);
+      thread.setDaemon(true);
+      thread.start();
+    });
   }
 
   /** A leader of an earlier release could not say why it refuses, so this node checks first. */
@@ -226,7 +286,7 @@ public final class NodeMembership implements Membership {
             status.node() + " may not lead in era " + status.era() + " and cannot transfer"
                 + " the leadership; ask one of " + leaders));
       } else {
-        core.succession().prefer(to);
+        core.leadership().request(to);
         awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS);
       }
     });

@@ -31,6 +31,7 @@ public final class ReplicaShare implements NodeObserver {
     set(Sum.DECIDED, decided());
     set(Sum.COMMANDS, core.report().commands());
     set(Sum.WAITING, core.report().waiting());
+    set(Sum.MACHINES_BEHIND, core.report().isMachineBehind() ? 1 : 0);
   }
 
   @Override
@@ -41,6 +42,7 @@ public final class ReplicaShare implements NodeObserver {
   /** The replica has stopped. */
   public void leave() {
     set(Sum.WAITING, 0);
+    set(Sum.MACHINES_BEHIND, 0);
     snapshot(0, true);
   }
 

@@ -5,9 +5,10 @@ import io.synod.api.node.Traffic;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.runtime.node.monitor.MachineExtras;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.serving.space.CommandCheck;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -15,11 +16,11 @@ import java.util.function.Supplier;
  *
  * @param machine for the loop only
  * @param outage says on the loop why commands cannot be decided now
- * @param freesSpace says on the loop whether a full disk takes that command
+ * @param check for the loop only
  */
 public record MachineAccess(
     RequestContext requests, ReplicatedStateMachine machine, Supplier<Optional<String>> outage,
-    Predicate<byte[]> freesSpace, Measurements measurements, ProcessCounts counts) {
+    CommandCheck check, MachineExtras extras, Measurements measurements, ProcessCounts counts) {
   /** Counts the answer to a local call, and returns it. Any thread. */
   public Outcome counted(Outcome outcome) {
     counts.countLocal(Traffic.Answer.of(outcome));

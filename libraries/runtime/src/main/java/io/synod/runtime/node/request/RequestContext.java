@@ -8,7 +8,6 @@ import io.synod.runtime.node.loop.EventLoop;
 import io.synod.serving.space.Capacity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /**
  * What the requests of the embedding program have in common: their limits, those that wait, and how
@@ -67,9 +66,8 @@ public final class RequestContext {
     }
   }
 
-  /** Why the disk cannot take a command that has waited for the loop. */
-  Optional<String> refusalByDisk(int bytes, BooleanSupplier freesSpace) {
-    return limits.capacity.refusalByDisk(bytes, freesSpace);
+  Capacity capacity() {
+    return limits.capacity;
   }
 
   /** Why the heap or the disk cannot take that many bytes now. May be called on any thread. */

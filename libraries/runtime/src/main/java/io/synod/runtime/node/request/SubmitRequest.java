@@ -1,6 +1,7 @@
 package io.synod.runtime.node.request;
 
 import io.synod.api.replication.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -33,11 +34,20 @@ public final class SubmitRequest extends Request implements Consumer<Outcome> {
   public void run() {
     access.requests().waiting().add(this);
     access.measurements().started(this);
+    Optional<String> full = access.requests().capacity().fullSpace(command.length);
+    if (access.check().isNeeded(false, full.isPresent())) {
+      access.check().ask(List.of(command), false, full.isPresent(),
+          verdict -> take(full, verdict.freeSpace()),
+          late -> accept(new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, late)));
+    } else {
+      take(full, false);
+    }
+  }
+
+  private void take(Optional<String> full, boolean freesSpace) {
     Optional<String> outage = access.outage().get();
-    Optional<String> full =
-        access.requests().refusalByDisk(command.length, () -> access.freesSpace().test(command));
-    if (full.isPresent()) {
-      accept(new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, full.get()));
+    if (access.requests().capacity().refusalBySpace(command.length, full, freesSpace).isPresent()) {
+      accept(new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, full.orElseThrow()));
     } else if (outage.isPresent()) {
       accept(new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, outage.get()));
     } else {

@@ -140,9 +140,10 @@ public final class SnapshotThread implements SnapshotWorkers {
    * Waits for running work, and deletes an unfinished snapshot. Snapshot code of the user that does
    * not return keeps running, but can write nothing more.
    *
+   * @param machine makes the last call of the state machine on its thread, or fails to
    * @return false if the store is still busy after the time limit, so that it must not be closed
    */
-  public boolean close() {
+  public boolean close(Consumer<Runnable> machine) {
     reclaimer.ifPresent(Reclaimer::close);
     hashes.close();
     if (writing != null) {
@@ -150,8 +151,9 @@ public final class SnapshotThread implements SnapshotWorkers {
     }
     stored.discardUnfinished();
     thread.shutdown();
+    place.endChecks();
+    machine.accept(this::closeMachine);
     try {
-      closeMachine();
       boolean idle = logFiles.isEmpty() || logFiles.get().close();
       return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS) && idle;
     } catch (InterruptedException e) {
@@ -160,12 +162,14 @@ public final class SnapshotThread implements SnapshotWorkers {
     }
   }
 
-  private void closeMachine() throws InterruptedException {
+  private void closeMachine() {
     try {
       if (!place.close(Duration.ofSeconds(CLOSE_SECONDS))) {
         LOG.warn("{}: the state machine is not closed, because finish() of its snapshot does not"
             + " return. End this process before you start the node again", name);
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException | Error e) {
       LOG.warn("{}: {}", name, UserCode.threw("close() of the state machine", e), e);
     }

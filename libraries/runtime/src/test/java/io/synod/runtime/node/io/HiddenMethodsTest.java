@@ -59,7 +59,7 @@ class HiddenMethodsTest {
   @Test
   void theInterfaceIsClosed() {
     assertThat(StateMachine.class.getMethods())
-        .as("a decorator hides a new method: put further hooks behind one accessor").hasSize(21);
+        .as("a decorator hides a new method: put further hooks into Extras").hasSize(22);
   }
 
   @Test
@@ -67,6 +67,7 @@ class HiddenMethodsTest {
     StateMachine inner = full;
     Supplier<StateMachine> lambda = () -> inner;
     List<String> optional = Stream.of(StateMachine.class.getMethods()).filter(Method::isDefault)
+        .filter(method -> !method.getName().equals("extras"))
         .map(method -> " " + method.getName() + "()").toList();
     for (Object holder : List.of(inner, lambda, Optional.of(new AtomicReference<>(inner)),
         List.of(inner), new StateMachine[] {inner}, forwarding(inner))) {

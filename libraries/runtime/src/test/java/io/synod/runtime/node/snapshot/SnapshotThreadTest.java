@@ -63,7 +63,7 @@ class SnapshotThreadTest {
       throw new IllegalStateException("not what it should be");
     })).hasMessage("not what it should be");
     assertThat(store.newest().orElseThrow().last()).isEqualTo(OWN);
-    assertThat(snapshots.close()).isTrue();
+    assertThat(snapshots.close(Runnable::run)).isTrue();
   }
 
   @Test
@@ -71,7 +71,7 @@ class SnapshotThreadTest {
     SnapshotStore store = storeWithASnapshot();
     SnapshotThread snapshots = received(store);
     snapshots.stored().restoreReceived(content -> assertThat(content.read()).isEqualTo(2));
-    assertThat(snapshots.close()).isTrue();
+    assertThat(snapshots.close(Runnable::run)).isTrue();
     assertThat(store.newest().orElseThrow().last()).isEqualTo(RECEIVED);
     assertThat(store.openNewest().read()).isEqualTo(2);
     store.delete(RECEIVED);
@@ -89,7 +89,7 @@ class SnapshotThreadTest {
     for (int i = 0; i < 3; i++) {
       loop.take().run();
     }
-    assertThat(snapshots.close()).isTrue();
+    assertThat(snapshots.close(Runnable::run)).isTrue();
   }
 
   /** Nodes with equal heaps take their snapshots at the same instances. */
@@ -107,7 +107,7 @@ class SnapshotThreadTest {
       for (int i = 0; i < 4; i++) {
         loop.take().run();
       }
-      assertThat(snapshots.close()).isTrue();
+      assertThat(snapshots.close(Runnable::run)).isTrue();
     }
     assertThat(store.openNewest().read()).isEqualTo(3);
   }
@@ -121,7 +121,7 @@ class SnapshotThreadTest {
               DiskSpace.unlimited(N1), watchdog, loop::add);
       snapshots.stored().write(OWN, out -> out.write(2), Snapshots.Writing.NOBODY);
       loop.take().run();
-      assertThat(snapshots.close()).isTrue();
+      assertThat(snapshots.close(Runnable::run)).isTrue();
     }
     assertThat(store.openNewest().read()).isEqualTo(1);
   }
@@ -137,7 +137,7 @@ class SnapshotThreadTest {
       }
 
       @Override
-      public Begun begin() {
+      public Begun begin(int level) {
         throw new IllegalStateException("half done");
       }
 
@@ -159,7 +159,7 @@ class SnapshotThreadTest {
         }
       });
       loop.take().run();
-      assertThat(snapshots.close()).isTrue();
+      assertThat(snapshots.close(Runnable::run)).isTrue();
     }
     assertThat(String.join("; ", calls)).matches("deleted; snapshotFiles.*half done.*");
   }
@@ -184,6 +184,6 @@ class SnapshotThreadTest {
     assertThat(checks).hasValue(0);
     snapshots.stored().readChunk(OWN, 0, 1, bytes -> {});
     assertThat(checks).hasValue(1);
-    assertThat(snapshots.close()).isTrue();
+    assertThat(snapshots.close(Runnable::run)).isTrue();
   }
 }

@@ -44,6 +44,11 @@ public final class LeaderDecidesInTime extends Oracle {
     exempted(Exemption.DECISION_TIME_IN_CHANGE);
   }
 
+  /** All nodes trust one leader, but it may not suspend an initial member yet. */
+  public void awaitsFounders() {
+    exempted(Exemption.FOUNDER_AWAITED);
+  }
+
   /** There is no such leader any more, or it has decided something. */
   public void ends() {
     leader = null;

@@ -23,7 +23,8 @@ public final class NoDivergenceReported extends Oracle {
 
   @Override
   public void queued(NodeRun from, NodeId to, Message message) {
-    if (Labeled.contentOf(message) instanceof ReplicationMessage.RequestResults range) {
+    if (Labeled.contentOf(message) instanceof ReplicationMessage.RequestResults range
+        && range.after().before(range.upTo())) { // a leader asks a newcomer without a range
       violated(from + " has applied the instances " + range.after().next() + " to " + range.upTo(),
           "it finds that " + to + " had other results, rejections or events there");
     }

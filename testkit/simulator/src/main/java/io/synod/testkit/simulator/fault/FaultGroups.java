@@ -59,6 +59,8 @@ public final class FaultGroups {
 
   /** The kinds that a run has only on request. */
   public static Set<FaultKind> ofOperator() {
-    return EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.REBUILT_REPLICA);
+    Set<FaultKind> kinds = EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.IMPORTED_STATE);
+    kinds.remove(FaultKind.SLOW_MACHINE);
+    return kinds;
   }
 }

@@ -14,12 +14,15 @@ public final class Obstacles {
   private static final Set<FaultKind> NEED_STORES = Set.of(FaultKind.ROLLING_RESTART,
       FaultKind.REPLACED_DISKS, FaultKind.RESTORED_BACKUP, FaultKind.FORCED_CLUSTER,
       FaultKind.EMPTIED_FOUNDER, FaultKind.WRONG_DIRECTORY, FaultKind.WRONG_BACKUP,
-      FaultKind.MISSING_PLUGIN, FaultKind.REBUILT_REPLICA);
+      FaultKind.MISSING_PLUGIN, FaultKind.REBUILT_REPLICA, FaultKind.CLOSED_MEMBER,
+      FaultKind.IMPORTED_STATE);
   private static final Set<FaultKind> STOP_A_MEMBER = Set.of(FaultKind.ROLLING_RESTART,
       FaultKind.REPLACED_DISKS, FaultKind.WRONG_DIRECTORY, FaultKind.WRONG_BACKUP);
   private static final Set<FaultKind> OF_SINGLE_NODES = Set.of(FaultKind.RESTORED_BACKUP,
       FaultKind.FORCED_CLUSTER, FaultKind.WRONG_BACKUP, FaultKind.WRONG_ADDRESS,
-      FaultKind.MISSING_PLUGIN, FaultKind.REBUILT_REPLICA);
+      FaultKind.MISSING_PLUGIN, FaultKind.REBUILT_REPLICA, FaultKind.CLOSED_MEMBER,
+      FaultKind.TRANSFERRED_LEADERSHIP, FaultKind.LAGGING_MACHINE, FaultKind.IMPORTED_STATE,
+      FaultKind.JOINERS_WITHOUT_LIST);
   private static final String NO_PASSIVES =
       "there are no passive acceptors; the variants disk-paxos and witness have them";
 

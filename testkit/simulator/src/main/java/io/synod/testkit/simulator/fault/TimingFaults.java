@@ -4,6 +4,7 @@ import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.OptionalLong;
 
 /** Injects pauses and slow turns of nodes, and wrong clocks. */
 final class TimingFaults implements FaultInjector {
@@ -35,6 +36,7 @@ final class TimingFaults implements FaultInjector {
           () ->
           pause(kind, 2 * EventSimulator.SECOND + random.nextLong(6 * EventSimulator.SECOND)));
       case SLOW_LOOP -> slowLoops();
+      case SLOW_MACHINE -> slowMachines();
       case CLOCK_DRIFT -> context.every(2 * EventSimulator.SECOND,
           () -> drift(kind, (100 - bound) / 100.0 + 2 * bound / 100.0 * random.nextDouble()));
       case CLOCK_BEYOND -> context.every(3 * EventSimulator.SECOND,
@@ -64,6 +66,24 @@ final class TimingFaults implements FaultInjector {
       context.count(FaultKind.SLOW_LOOP);
       node.turnCost(random.nextLong(2 * EventSimulator.MILLI) + 1);
     }
+  }
+
+  /** From a microsecond to 30 ms for a command, alike at all nodes or not. */
+  private void slowMachines() {
+    OptionalLong common =
+        random.nextBoolean() ? OptionalLong.of(commandNanos()) : OptionalLong.empty();
+    for (SimulatedMachine node : context.nodes()) {
+      context.count(FaultKind.SLOW_MACHINE);
+      node.speed().commandsTake(common.orElseGet(this::commandNanos));
+    }
+    context.every(3 * EventSimulator.SECOND, () -> {
+      context.count(FaultKind.SLOW_MACHINE);
+      context.any().speed().hang(EventSimulator.MILLI << random.nextInt(14));
+    });
+  }
+
+  private long commandNanos() {
+    return 1_000L << random.nextInt(16);
   }
 
   private void drift(FaultKind kind, double rate) {

@@ -13,6 +13,7 @@ import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
 import io.synod.host.replica.HostedReplica;
+import io.synod.node.InHost;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
 import io.synod.node.peers.OwnSpace;
@@ -22,6 +23,7 @@ import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.replication.log.LogPosition;
+import io.synod.replication.machine.MachineRunner;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.host.ServingReplica;
 import io.synod.testkit.oracle.NodeRun;
@@ -128,8 +130,10 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         return will;
       }
     });
-    node = SimulatedReplica.of(
-        variant, parts, Surroundings.none().with(network).with(heap()).inHostsAt(plan.level()));
+    node = SimulatedReplica.of(variant, parts, Surroundings.none().with(network).with(heap())
+        .with(new InHost(plan.level(), host.comparisons(), replica.forNode()))
+        .with(machine.map(user -> host.machine().speed().runner(loop::post, user::calls))
+            .orElse(MachineRunner.AT_ONCE)));
     process = parts.finished(node);
     gateway = GatewayLoop.gateway(
         node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
@@ -140,7 +144,6 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       restart = Optional.of(
           new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
     }
-    node.core().replication().compareWithin(host.comparisons());
     replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
         era -> world.shapes.running(plan.shape(), era));
   }

@@ -134,7 +134,7 @@ record SickHost(HostWorld world) {
     tally.versions.add(group.entry().orElseThrow().version());
     tally.recommended.stream().limit(1).flatMap(host -> world.host(host).replicas().stream())
         .filter(replica -> replica.group() == group).flatMap(replica -> replica.core().stream())
-        .findFirst().flatMap(core -> core.succession().leader()).flatMap(Copy::named)
+        .findFirst().flatMap(core -> core.leadership().leader()).flatMap(Copy::named)
         .map(Copy::host).filter(host -> tally.leaders.isEmpty()
             || !tally.leaders.get(tally.leaders.size() - 1).equals(host))
         .ifPresent(tally.leaders::add);

@@ -217,6 +217,7 @@ final class SimulatedHost extends SimulatedMachine {
       crash();
     }
     turnCost = 0;
+    speed().heal();
     heapIsFull = false;
     starvedUntil = 0;
     startStepsToCrash = -1;

@@ -28,6 +28,7 @@ public final class ObservedElection extends ForwardingElection {
 
   @Override
   public void transferTo(NodeId successor) {
+    world.observer().layer(world.run(), new LayerEvent.TransferAsked(successor));
     NodeId self = world.run().node();
     if (leader().equals(Optional.of(self))
         && LeaderPreference.of(world.context().settings()).prefers(successor, self)) {

@@ -38,9 +38,11 @@ public final class CheckedStateMachine implements StateMachine {
   private final WatchedMachine machine;
   private InstanceId instance = InstanceId.NONE;
   private long count;
+  private long calls;
   private long notes;
   private long digest;
   private long deadline;
+  private boolean showsOtherState;
   private FarDeadline far = new FarDeadline();
 
   public CheckedStateMachine(
@@ -54,6 +56,11 @@ public final class CheckedStateMachine implements StateMachine {
   public CheckedStateMachine with(FarDeadline ofGroup) {
     far = ofGroup;
     return this;
+  }
+
+  /** While this is set, only its logical state differs from that of the other replicas. */
+  public void showOtherState(boolean other) {
+    showsOtherState = other;
   }
 
   /** A command of the machine together with its identity in the ledger. */
@@ -99,6 +106,11 @@ public final class CheckedStateMachine implements StateMachine {
     return digest;
   }
 
+  /** The number of commands that this instance has applied itself. */
+  public long calls() {
+    return calls;
+  }
+
   /** Compares the machine's state now, regardless of when this was done last. */
   public void compareState() {
     machine.hash(point());
@@ -123,6 +135,7 @@ public final class CheckedStateMachine implements StateMachine {
     byte[] content = new byte[command.remaining()];
     command.get(content);
     count++;
+    calls++;
     context.emit(ByteBuffer.allocate(Long.BYTES).putLong(count).array());
     digest = TraceHash.mix(digest, TraceHash.mix(applied.origin(), applied.sequence()));
     instance = context.instance();
@@ -221,7 +234,8 @@ public final class CheckedStateMachine implements StateMachine {
   public Optional<LogicalState> logicalState(Context context) {
     LogicalState inner = machine.logicalState(context).orElse(new LogicalState("none", out -> {}));
     return Optional.of(new LogicalState(inner.version(), SnapshotContent.prefixed(
-        ByteBuffer.allocate(Long.BYTES).putLong(digest).array(), inner.content())));
+        ByteBuffer.allocate(Long.BYTES).putLong(showsOtherState ? ~digest : digest).array(),
+        inner.content())));
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.synod.testkit.oracle.MachineObserver.Hashes;
 import io.synod.testkit.oracle.MachineObserver.Point;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.simulator.world.TraceHash;
+import io.synod.typed.Inspection;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -169,7 +170,8 @@ final class WatchedMachine {
   }
 
   private long state(StateMachine of, Point at) {
-    byte[] bytes = guarded("snapshot", at, () -> application.state().apply(of));
+    byte[] bytes =
+        guarded("snapshot", at, () -> Inspection.comparing(() -> application.state().apply(of)));
     long hash = bytes.length;
     ByteBuffer words = ByteBuffer.wrap(bytes);
     while (words.remaining() >= Long.BYTES) {

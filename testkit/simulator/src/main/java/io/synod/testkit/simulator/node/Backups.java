@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.node;
 
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Snapshots;
+import io.synod.api.format.Feature;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
@@ -32,7 +33,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -69,7 +73,7 @@ public record Backups(ClusterSpec spec, SimulatedNode node, Optional<DiskParts> 
     try (SnapshotCopy copy = open(unpacked, machine()).place().receive(node.id(), backup.last())) {
       copy.takeAll(new ByteArrayInputStream(backup.content()));
     }
-    found(variant, unpacked, spec.initialConfiguration());
+    found(variant, unpacked, spec.initialConfiguration(), (state, machine) -> state.replay());
   }
 
   /** The same from the store of a survivor, whose file has these first members. */
@@ -77,18 +81,33 @@ public record Backups(ClusterSpec spec, SimulatedNode node, Optional<DiskParts> 
       throws IOException {
     SimulatedDisk copy = scratch();
     copy.restore(survivor.copy());
-    found(variant, copy, first);
+    found(variant, copy, first, (state, machine) -> state.replay());
   }
 
-  private void found(Variant variant, SimulatedDisk source, Configuration first)
-      throws IOException {
+  /** The same from a state machine that has applied these commands outside of any log. */
+  public void importState(Variant variant, List<byte[]> commands) throws IOException {
+    found(variant, scratch(), spec.initialConfiguration(), (state, machine) -> {
+      StateMachine.Context former = new FormerLibrary(InstanceId.NONE, 0);
+      commands.forEach(command -> machine.apply(former, ByteBuffer.wrap(command)));
+      return state.replayNothing();
+    });
+  }
+
+  private record FormerLibrary(InstanceId instance, long timeMillis)
+      implements StateMachine.Context {
+    @Override
+    public void emit(byte[] event) {}
+  }
+
+  private void found(Variant variant, SimulatedDisk source, Configuration first,
+      BiFunction<SurvivorState, StateMachine, SurvivorState.Found> replay) throws IOException {
     StateMachine machine = machine();
     SnapshotDriver snapshots = open(source, machine);
     SurvivorState state = new SurvivorState(VariantTraits.of(variant).layers().create(
         offline(source, first),
         new LayerInputs(true, (expected, update, then) -> {}, machine, snapshots)));
     source.replay(bytes -> state.recover(node.decodeRecord(bytes)));
-    InstanceId last = state.replay().last();
+    InstanceId last = replay.apply(state, machine).last();
 
     SimulatedDisk disk = node.disk();
     disk.open();
@@ -97,7 +116,8 @@ public record Backups(ClusterSpec spec, SimulatedNode node, Optional<DiskParts> 
         new Member(self.id(), disk.incarnation(), self.acceptor(), self.role()));
     SnapshotContent content = state.snapshot(alone);
     try (SnapshotStore.Sink sink =
-        snapshots.place().begin().finish().create(open(disk, machine()).place(), last)) {
+        snapshots.place().begin(Feature.HIGHEST_LEVEL).finish()
+            .create(open(disk, machine()).place(), last)) {
       content.writeTo(sink.stream());
       sink.commit();
     }

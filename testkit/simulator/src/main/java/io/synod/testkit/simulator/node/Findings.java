@@ -12,6 +12,7 @@ import java.util.TreeMap;
 public final class Findings implements ViolationReporter {
   private final EventSimulator simulator;
   private final Map<String, Long> exemptions = new TreeMap<>();
+  private final Map<String, Exemption> expected = new TreeMap<>();
   private final Map<String, Long> uses = new TreeMap<>();
 
   public Findings(EventSimulator simulator) {
@@ -20,9 +21,16 @@ public final class Findings implements ViolationReporter {
 
   @Override
   public void violated(String property, String first, String second) {
-    if (!simulator.dataLost()) {
+    if (expected.containsKey(property)) {
+      exempted(expected.get(property));
+    } else if (!simulator.dataLost()) {
       simulator.violated(new Violation(property, first, second, simulator.now()));
     }
+  }
+
+  /** The run is about to break that property on purpose, so its violations count as exempt. */
+  public void expect(String property, Exemption as) {
+    expected.put(property, as);
   }
 
   @Override

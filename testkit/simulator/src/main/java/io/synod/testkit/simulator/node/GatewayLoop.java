@@ -11,6 +11,7 @@ import io.synod.serving.LoopTask;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.ClientGuide;
 import io.synod.serving.gateway.CommandSampler;
+import io.synod.serving.space.CommandCheck;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -35,7 +36,8 @@ public final class GatewayLoop implements LoopQueue {
         ? 2 + random.nextInt(8) : settings.get(ReplicationSettings.MAX_WAITING);
     ClientGateway.Limits limits = new ClientGateway.Limits(drawBytes(random),
         settings.get(ReplicationSettings.MAX_COMMAND), waiting, replica.capacity(),
-        command -> false, replica.core().replication()::freesSpace, node -> false);
+        new CommandCheck(replica.core().replication().calls(), replica.layers().machine()),
+        node -> false);
     ClientGuide guide = new ClientGuide(context.self(), replica.layers().configurations(),
         replica.core().report()::status, random.nextBoolean(), context.clock()::nanos);
     return new ClientGateway(context.self(), "simulated", new GatewayLoop(turns), machine, limits,

@@ -14,6 +14,7 @@ public abstract class SimulatedMachine {
   private final int index;
   private final NodeId id;
   private final SimulatedClock clock;
+  private final MachineSpeed speed;
   private NodeWatcher watcher = new NodeWatcher() {};
   private String failedAt = "";
   private String skipped = "";
@@ -22,6 +23,11 @@ public abstract class SimulatedMachine {
     this.index = index;
     this.id = id;
     this.clock = new SimulatedClock(simulator, simulator.stream("clock " + id).nextLong(1L << 40));
+    this.speed = new MachineSpeed(simulator, simulator.stream("speed " + id));
+  }
+
+  public final MachineSpeed speed() {
+    return speed;
   }
 
   public final int index() {

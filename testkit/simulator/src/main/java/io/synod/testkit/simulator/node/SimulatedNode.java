@@ -17,6 +17,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.node.NodeCore;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.serving.gateway.ClientGateway;
@@ -84,6 +85,7 @@ public final class SimulatedNode extends SimulatedMachine
   private int snapshotStepsToCrash = -1;
   private Optional<DiskParts> onDisk = Optional.empty();
   private boolean stateFails;
+  private boolean hasList = true;
 
   public SimulatedNode(ClusterSpec spec, int index, SimulatedNetwork network, SimulatedDisk disk) {
     super(spec.simulator(), index, spec.ids().get(index));
@@ -101,6 +103,12 @@ public final class SimulatedNode extends SimulatedMachine
   /** From the next start on, the state is on disk. */
   public void keepOnDisk(DiskParts parts) {
     onDisk = Optional.of(parts);
+  }
+
+  /** From the next start on, it knows no members, unless it is a first one. Returns whether so. */
+  public boolean forgetList() {
+    hasList = spec.initialConfiguration().member(id()).isPresent();
+    return !hasList;
   }
 
   @Override
@@ -151,6 +159,12 @@ public final class SimulatedNode extends SimulatedMachine
   /** Whether it knows of no pending change of members. */
   public boolean changesNothing() {
     return eras().latestDecided().equals(eras().active());
+  }
+
+  /** Whether it gives an initial member time to meet the others. The node must be running. */
+  public boolean awaitsFounders() {
+    return process instanceof SimulatedReplica.Altered
+        && core().members().automatic().awaitsFounders();
   }
 
   public KnownConfigurations eras() {
@@ -224,7 +238,8 @@ public final class SimulatedNode extends SimulatedMachine
 
   private NodeProcess create(NodeProcess.Factory factory, NodeInputs inputs) {
     if (factory instanceof SimulatedReplica.Composer composer) {
-      return composer.create(inputs, transport);
+      return composer.create(inputs, transport,
+          speed().runner(task -> later(inputs.run(), 0, task), machine::calls));
     }
     transport.reach(spec.ids().stream().collect(Collectors.toMap(peer -> peer, Addresses::of)));
     return factory.create(inputs);
@@ -288,13 +303,15 @@ public final class SimulatedNode extends SimulatedMachine
         spec.passives(), own, () -> own == nodeRun && process != null,
         (from, message) -> event(() -> take(from, message)));
     snapshots = SnapshotDriver.inHeap(site(own));
-    Configuration initial = spec.initialConfiguration();
-    if (file != null) {
-      initial = initial.quorum(file.quorum().orElse(initial.quorum()));
-    }
+    Configuration initial =
+        file == null ? spec.initialConfiguration() : file.eraZero(spec.initialConfiguration());
     Settings settings = (file == null ? spec.settings() : file.settings())
         .with(ReplicationSettings.SKIP, skipped())
         .with(ReplicationSettings.NEW_INCARNATION, newIncarnation);
+    if (!hasList) {
+      initial = OtherFile.eraZeroWithoutList(id(), initial);
+      settings = settings.with(ChangeSettings.BOOTSTRAP, false);
+    }
     SimulatedTimers timers = new SimulatedTimers(
         simulator, clock(), () -> own == nodeRun && process != null, this::timerFired);
     NodeContext context = new NodeContext(
@@ -399,6 +416,7 @@ public final class SimulatedNode extends SimulatedMachine
       crash();
     }
     loop.turnCost(0);
+    speed().heal();
     loop.endPause();
     clock().rate(1.0);
     disk.heal();
@@ -567,6 +585,11 @@ public final class SimulatedNode extends SimulatedMachine
   /** Compares the state of its machine with those of other replicas. */
   public void compareState() {
     machine.compareState();
+  }
+
+  /** As {@link CheckedStateMachine#showOtherState}, until the next start. */
+  public void showOtherState(boolean other) {
+    machine.showOtherState(other);
   }
 
   /** The state of the replica, for comparison. */

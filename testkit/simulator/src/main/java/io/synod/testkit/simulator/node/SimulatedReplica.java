@@ -22,6 +22,7 @@ import io.synod.node.settings.NodeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.readlease.LeaseSettings;
+import io.synod.replication.machine.MachineRunner;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
@@ -73,12 +74,12 @@ public final class SimulatedReplica implements NodeProcess {
 
     @Override
     public NodeProcess create(NodeInputs world) {
-      return create(world, PeerNetwork.BY_ID);
+      return create(world, PeerNetwork.BY_ID, MachineRunner.AT_ONCE);
     }
 
-    NodeProcess create(NodeInputs world, PeerNetwork network) {
+    NodeProcess create(NodeInputs world, PeerNetwork network, MachineRunner runner) {
       AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-      return new Altered(parts, of(variant, parts, Surroundings.none().with(network)));
+      return new Altered(parts, of(variant, parts, Surroundings.none().with(network).with(runner)));
     }
   }
 
@@ -225,7 +226,7 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public Optional<NodeId> leader() {
-    return core.succession().leader();
+    return core.leadership().leader();
   }
 
   @Override

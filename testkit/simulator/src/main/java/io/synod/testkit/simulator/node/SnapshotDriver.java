@@ -166,6 +166,11 @@ public final class SnapshotDriver extends ForwardingSnapshots {
   }
 
   @Override
+  public void readLatest(Reader reader) {
+    work.now(() -> stored.readLatest(reader));
+  }
+
+  @Override
   public void restoreReceived(Reader reader) {
     restores++;
     work.now(() -> stored.restoreReceived(reader));

@@ -4,6 +4,7 @@ import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
 import io.synod.testkit.simulator.machine.SnapshotBytes;
+import io.synod.typed.Inspection;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -58,7 +59,8 @@ record Reaction(Kind kind, List<byte[]> parts) {
       case STATE -> machine.logicalState(call.when())
           .map(state -> SnapshotBytes.written(state.content()))
           .map(state -> of(Kind.HASH, ContentHash.newDigest().digest(state)))
-          .orElseGet(() -> of(Kind.SNAPSHOT, SnapshotBytes.of(machine)));
+          .orElseGet(
+              () -> of(Kind.SNAPSHOT, Inspection.comparing(() -> SnapshotBytes.of(machine))));
     };
   }
 

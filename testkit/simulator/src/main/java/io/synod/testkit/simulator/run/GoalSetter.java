@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An operator who sets goals for the members, also during faults. Afterwards the eras must stop
@@ -62,6 +63,23 @@ final class GoalSetter {
     }
   }
 
+  /** Returns when a node has confirmed that goal, or the run has failed. */
+  void set(MemberGoal goal) {
+    confirmed = Optional.empty();
+    ProgramRun.awaitEnd(() -> {
+      if (confirmed.equals(Optional.of(goal))) {
+        return Optional.empty();
+      } else if (simulator.now() - askedAt >= EventSimulator.SECOND) {
+        want(goal);
+      }
+      return Optional.of("no node has confirmed the goal " + goal);
+    }, setup);
+  }
+
+  void end() {
+    set(MemberGoal.NONE);
+  }
+
   private void want(MemberGoal goal) {
     askedAt = simulator.now();
     List<SimulatedNode> members = run.reconfigurer().members();
@@ -75,19 +93,38 @@ final class GoalSetter {
     Configuration first = run.eras().of(Era.ZERO);
     int acceptors = FOR_ANY_MEMBERS.contains(first.quorum()) && first.auxiliaries().isEmpty()
         ? 3 + random.nextInt(3) : mains(first);
-    List<Seat> pool = random.shuffled(run.nodes()).stream().map(SimulatedNode::id)
-        .map(id -> Seat.parse(id + "@" + id + ":1")).toList();
-    List<Seat> mains = pool.stream().filter(seat -> !first.isAuxiliary(seat.id())).toList();
+    List<Seat> mains = random.shuffled(largeMachines());
     List<Seat> seats = new ArrayList<>(
         mains.subList(0, acceptors + random.nextInt(mains.size() - acceptors + 1)));
-    if (mains.size() < pool.size() && random.nextBoolean()) {
-      pool.stream().filter(seat -> !seats.contains(seat)).toList()
+    if (mains.size() < run.nodes().size() && random.nextBoolean()) {
+      random.shuffled(run.nodes()).stream().map(GoalSetter::seat)
+          .filter(seat -> !mains.contains(seat))
+          .limit(first.auxiliaries().size() + random.nextInt(2))
           .forEach(seat -> seats.add(seat.as(Role.AUXILIARY)));
     }
     return new MemberGoal(seats, acceptors, Duration.ofMillis(1000 + random.nextInt(1000)));
   }
 
-  private static int mains(Configuration configuration) {
+  /** Those that can keep the log. Beside auxiliaries, one more machine is too small for that. */
+  List<Seat> largeMachines() {
+    Configuration first = run.eras().of(Era.ZERO);
+    List<Seat> seats = run.nodes().stream().map(GoalSetter::seat)
+        .filter(seat -> !first.isAuxiliary(seat.id())).toList();
+    boolean hasSmall = seats.size() < run.nodes().size() && seats.size() > mains(first) + 1;
+    return hasSmall ? seats.subList(0, seats.size() - 1) : seats;
+  }
+
+  private static Seat seat(SimulatedNode node) {
+    return Seat.parse(node.id() + "@" + node.id() + ":1");
+  }
+
+  /** Whether any candidate can take the place of any acceptor. */
+  boolean isFree() {
+    return FOR_ANY_MEMBERS.contains(run.eras().active().quorum())
+        && run.variant().election().fixedLeader(run.variant().settings()).isEmpty();
+  }
+
+  static int mains(Configuration configuration) {
     return new Roster(MemberGoal.NONE, configuration).members(Role.ACCEPTOR).size();
   }
 
@@ -108,34 +145,24 @@ final class GoalSetter {
     return VariantTraits.of(run.variant()).tolerance(configuration).smallestLoss().size();
   }
 
-  /** Ends the goal afterwards, because later phases change the members by hand. */
   void awaitRest() {
     changedAt = simulator.now();
     ProgramRun.awaitEnd(() -> simulator.now() - changedAt >= REST ? unreached()
         : Optional.of("the eras keep changing, now to " + run.eras().activeEra()), setup);
-    ProgramRun.awaitEnd(this::end, setup);
   }
 
   private Optional<String> unreached() {
     Configuration active = run.eras().active();
     MemberGoal goal = run.eras().goal();
-    boolean free = !goal.isNone() && FOR_ANY_MEMBERS.contains(active.quorum())
-        && run.variant().election().fixedLeader(run.variant().settings()).isEmpty()
-        // A learner may have taken the place of an auxiliary, and then be missing.
-        && goal.candidates().stream()
-            .noneMatch(seat -> seat.role().learns() && active.isAuxiliary(seat.id()));
-    return !free ? Optional.empty() : new Roster(goal, active).gaps(id -> false).stream()
+    if (goal.isNone() || !isFree()) {
+      return Optional.empty();
+    }
+    Stream<String> standIns = goal.candidates().stream()
+        .filter(seat -> seat.role().learns() && active.isAuxiliary(seat.id()))
+        .map(seat -> "the spare " + seat.id() + " is still an auxiliary");
+    return Stream.concat(new Roster(goal, active).gaps(id -> Optional.empty()).stream(), standIns)
         .findFirst().map(gap -> gap + ": " + goal + " in " + active + "; the leader says: "
             + run.nodes().stream().filter(SimulatedNode::leading)
                 .flatMap(node -> node.process().warning().stream()).toList());
-  }
-
-  private Optional<String> end() {
-    if (confirmed.filter(MemberGoal::isNone).isPresent()) {
-      return Optional.empty();
-    } else if (simulator.now() - askedAt >= EventSimulator.SECOND) {
-      want(MemberGoal.NONE);
-    }
-    return Optional.of("no node has ended the goal");
   }
 }

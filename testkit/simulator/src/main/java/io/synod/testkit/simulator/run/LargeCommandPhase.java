@@ -103,9 +103,10 @@ final class LargeCommandPhase {
     network.takeLargestPayload();
   }
 
-  /** Half of the seeds take the largest size, the others an eighth of it. */
+  /** Half of the seeds take the largest size, the others an eighth of it if that is still large. */
   private int drawSize(long largest) {
-    return Math.toIntExact(random.nextBoolean() ? largest : largest / 8);
+    return Math.toIntExact(random.nextBoolean() ? largest
+        : Math.max(largest / 8, Math.min(largest, LinkWatch.LARGE_BYTES)));
   }
 
   private void await(SimulatedNode through, int size, int hops, BooleanSupplier isApplied) {

@@ -31,6 +31,8 @@ final class LastingFaultPhase {
   /** A real master decides each request by consensus. Some races of leaders need that time. */
   private static final long SLOW_MASTER = 30 * EventSimulator.MILLI;
   private static final int MAX_RETURNS = 3;
+  /** To see whether the cluster comes to rest takes longer than the rest of a short run. */
+  private static final int WATCHED_ONE_IN = 8;
 
   private final RunParts run;
   private final FaultKind kind;
@@ -218,10 +220,13 @@ final class LastingFaultPhase {
     if (!failed.isEmpty()) {
       run.faults().happened(kind);
       Set<NodeId> all = withLost(failed);
-      service.require("ProgressWithinTolerance",
-          what + " since " + run.simulator().now() / EventSimulator.MILLI + " ms, "
-              + run.faults().budget().lost() + " have lost their stores, and the variant tolerates"
-              + " this", configuration -> run.tolerates(configuration, all));
+      String faults = what + " since " + run.simulator().now() / EventSimulator.MILLI + " ms, "
+          + run.faults().budget().lost() + " have lost their stores, and the variant tolerates"
+          + " this";
+      if (service.require("ProgressWithinTolerance", faults, each -> run.tolerates(each, all))
+          && random.nextInt(WATCHED_ONE_IN) == 0) {
+        run.rest().require(run, faults);
+      }
     }
   }
 

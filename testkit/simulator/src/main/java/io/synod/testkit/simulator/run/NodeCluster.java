@@ -102,6 +102,7 @@ public final class NodeCluster implements Subject {
   private final Findings findings;
   private final FirstApplications firsts;
   private final RunParts parts;
+  private final SettlesDown rest = new SettlesDown();
   private final Finalizing finalizing;
   private final GoalSetter goals;
   private Optional<LastingFaultPhase> lasting = Optional.empty();
@@ -148,7 +149,7 @@ public final class NodeCluster implements Subject {
         options.clients(), options.thinkNanos(), on.contains(FaultKind.REPEATED_REQUESTS),
         !on.contains(FaultKind.CLOCK_BEYOND), options.alteration()));
     this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
-        networkFaults, passives, master, copies, findings);
+        networkFaults, passives, master, copies, rest, findings);
     this.finalizing = finalizing();
     this.goals = new GoalSetter(setup(), parts);
     master.onRequest(eras::masterAsked);
@@ -255,6 +256,7 @@ public final class NodeCluster implements Subject {
           nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow().clock()));
     }
     all.add(firsts);
+    all.add(rest);
     all.add(copies);
     all.add(eras);
     all.add(new AutomationUndoesOnlyItsOwn(findings, eras));
@@ -317,6 +319,7 @@ public final class NodeCluster implements Subject {
     }
     simulator.whenClocksBreakBound(observer::clocksBreakBound);
     options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
+    parts.dropLists(nodes);
     nodes.forEach(SimulatedNode::start);
     if (eras.active().members().size() == 1) {
       // No other founder can tell it that it has lost its store. Several founders do not wait,
@@ -360,7 +363,7 @@ public final class NodeCluster implements Subject {
       ProgramRun.awaitEnd(own::waiting, setup());
     });
     lasting = faults.on().stream().filter(FaultGroups.lasting()::contains).findFirst()
-        .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure()));
+        .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure() && !options.goals()));
     lasting.filter(this::beginsAtOnce).ifPresent(LastingFaultPhase::run);
   }
 
@@ -374,11 +377,11 @@ public final class NodeCluster implements Subject {
     boolean quorum = !faults.on().isEmpty() && options.script() == null
         && simulator.stream("quorum phase").nextBoolean();
     List<Phase> all = new ArrayList<>(List.of(finalizing.completion(),
-        Phase.when(options.goals(), goals::awaitRest),
+        Phase.when(options.goals(), this::keepGoal),
         Phase.when(SeededTiming.isIn(variant) && faults.on().isEmpty(),
             new HealthyPhase(parts, reconfigurer::members)::watch),
         Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
-        Phase.when(lasting.filter(phase -> !beginsAtOnce(phase)).isPresent(),
+        Phase.when(lasting.filter(phase -> !beginsAtOnce(phase) && !options.goals()).isPresent(),
             () -> lasting.orElseThrow().run()),
         () -> quorum && new QuorumPhase(parts).run(),
         Phase.of(FaultKind.NARROW_LINKS, faults,
@@ -386,6 +389,23 @@ public final class NodeCluster implements Subject {
                 .submit(parts))));
     all.addAll(new Site(parts, options, network.addresses()).phases());
     return all;
+  }
+
+  /** Ends the goal afterwards, because later phases change the members by hand. */
+  private void keepGoal() {
+    goals.awaitRest();
+    lasting.filter(any -> goesOn()).ifPresent(phase -> {
+      phase.run();
+      goals.awaitRest();
+    });
+    if (goesOn() && !faults.on().isEmpty()) {
+      new UnfitCandidates(parts, goals, findings).run();
+    }
+    goals.end();
+  }
+
+  private boolean goesOn() {
+    return simulator.violations().isEmpty() && !simulator.dataLost();
   }
 
   @Override

@@ -98,6 +98,10 @@ final class RecoveryPhase {
     SimulatedNode trusted = trustedByAll(nodes);
     long decided = nodes.stream()
         .filter(SimulatedNode::up).mapToLong(SimulatedNode::applied).max().orElse(0);
+    if (trusted != null && trusted.awaitsFounders()) {
+      inTime.awaitsFounders();
+      trusted = null;
+    }
     if (trusted == null || trusted != leader) {
       leader = null;
       inTime.ends();

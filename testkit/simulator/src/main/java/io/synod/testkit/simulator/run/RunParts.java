@@ -5,6 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.fault.FaultScheduler;
@@ -22,7 +23,7 @@ public record RunParts(
     EventSimulator simulator, Variant variant, List<SimulatedNode> nodes, Workload workload,
     Reconfigurer reconfigurer, PossibleConfigurations eras, FaultScheduler faults,
     NetworkFaults network, SimulatedPassiveAcceptors passives, SimulatedMaster master,
-    OldCopyRejected copies, ViolationReporter reporter) {
+    OldCopyRejected copies, SettlesDown rest, ViolationReporter reporter) {
 
   /** Ends all faults, and starts the nodes that are down. */
   public void heal() {
@@ -48,5 +49,14 @@ public record RunParts(
   boolean goesOnWithout(Set<NodeId> lost) {
     return eras.without(lost).stream().allMatch(each ->
         VariantTraits.of(variant).tolerance(each).decidesWithout(lost));
+  }
+
+  /** Takes the list of members from those that are no first members, if this run does that. */
+  public void dropLists(List<SimulatedNode> ofCluster) {
+    for (SimulatedNode node : ofCluster) {
+      if (faults.on().contains(FaultKind.JOINERS_WITHOUT_LIST) && node.forgetList()) {
+        faults.happened(FaultKind.JOINERS_WITHOUT_LIST);
+      }
+    }
   }
 }

@@ -75,12 +75,13 @@ final class ServiceCheck {
    *
    * @param faults what lasts, for the report
    * @param survives whether progress is promised in a configuration
+   * @return whether that is so
    */
-  void require(String property, String faults, Predicate<Configuration> survives) {
+  boolean require(String property, String faults, Predicate<Configuration> survives) {
     PossibleConfigurations eras = run.eras();
     long acknowledged = run.workload().acknowledged();
     if (continues() || !simulator.violations().isEmpty()) {
-      return;
+      return simulator.violations().isEmpty();
     }
     if (eras.requestedAfter(firstEra).stream().anyMatch(survives.negate())) {
       run.reporter().exempted(Exemption.CHANGED_BEYOND_TOLERANCE);
@@ -97,6 +98,7 @@ final class ServiceCheck {
               + text(eras.active()) + ", next are "
               + eras.coming().stream().map(ServiceCheck::text).toList() + "; " + problems());
     }
+    return false;
   }
 
   private boolean continues() {

@@ -103,26 +103,42 @@ public final class LocalSubmitter {
     node.event(() -> submit(0, () -> workload.application().commands().apply(requests), then));
   }
 
+  /** Submits drawn commands in one turn, however many are open. Each gets an outcome. */
+  public void submitBeyondWindow(int count, Consumer<Outcome> then) {
+    node.event(() -> {
+      for (int i = 0; i < count; i++) {
+        noteStart();
+        send(0, workload.application().commands().apply(requests), then);
+      }
+    });
+  }
+
   private void submit(int leastSize) {
     submit(leastSize, () -> workload.application().commands().apply(requests), outcome -> {});
   }
 
   private void submit(int leastSize, Supplier<byte[]> contents, Consumer<Outcome> then) {
+    noteStart();
+    if (open < workload.window()) {
+      send(leastSize, contents.get(), then);
+    }
+  }
+
+  private void noteStart() {
     if (run != node.starts()) {
       run = node.starts();
       sequence = 0;
       open = 0;
     }
-    if (open >= workload.window()) {
-      return;
-    }
+  }
+
+  private void send(int leastSize, byte[] content, Consumer<Outcome> then) {
     long origin = ORIGIN_BIT | (long) node.index() << 32 | run;
     Command command = new Command(origin, ++sequence, false);
     int own = run;
     open++;
     workload.counted();
     observer.invoked(command);
-    byte[] content = contents.get();
     HistoryRecorder.Recorded recorded =
         workload.history().command(FIRST_CLIENT + node.index(), command, content);
     byte[] encoded = CheckedStateMachine.encode(command, content);

@@ -13,8 +13,9 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Makes a new cluster from a backup or from a survivor, as the manual says. */
+/** Makes a new cluster from a backup, a survivor or a filled state machine, as the manual says. */
 record NewClusters(Site site) {
   /** Fills the store of the first member. */
   interface Founding {
@@ -42,6 +43,27 @@ record NewClusters(Site site) {
     run(random, before, first -> {
       first.node().skip(List.of(survivor.skipped()));
       first.force(run.variant(), survivor.disk(), run.eras().of(Era.ZERO));
+    });
+  }
+
+  /** A member that began without the data would have another digest after its first command. */
+  void importState(SeededRandom random) {
+    site.run().faults().happened(FaultKind.IMPORTED_STATE);
+    NodeId name = random.shuffled(site.console().replicas()).get(0).id();
+    OtherCluster other = OtherCluster.ofOne(site, random, name);
+    other.addresses().cluster("imported");
+    List<byte[]> old = Stream.generate(other::nextCommand).limit(1 + random.nextInt(50)).toList();
+    other.during(() -> {
+      fill(other.node(name), first -> first.importState(site.run().variant(), old));
+      other.node(name).start();
+      other.console().awaitReady(List.of(other.node(name)), "a node has imported its state");
+      other.grow();
+      other.console().requireReadyOnesServe();
+      other.console().replicas().stream().map(SimulatedNode::replica)
+          .filter(replica -> replica.count() < old.size()).findFirst().ifPresent(replica -> {
+            throw site.time().violated(
+                "RestoredWhole", old.size() + " commands were imported", "there is " + replica);
+          });
     });
   }
 

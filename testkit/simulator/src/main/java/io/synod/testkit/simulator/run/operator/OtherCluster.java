@@ -68,6 +68,7 @@ final class OtherCluster {
     addresses.listenBeforeFounding(variant.settings());
     addresses.compareIds(site.addresses().comparesIds());
     site.options().onDisk().ifPresent(parts -> nodes.forEach(node -> node.keepOnDisk(parts)));
+    site.run().dropLists(nodes);
   }
 
   /** One whose file names only that node, as after a restore. */
@@ -145,10 +146,13 @@ final class OtherCluster {
   }
 
   Console console() {
-    return new Console(site.time(), nodes, (node, then) -> node.event(() -> node.machine().submit(
-        CheckedStateMachine.encode(
-            new Command(commands.nextLong(), 1, false), application.commands().apply(commands)),
-        then::accept)));
+    return new Console(site.time(), nodes,
+        (node, then) -> node.event(() -> node.machine().submit(nextCommand(), then::accept)));
+  }
+
+  byte[] nextCommand() {
+    return CheckedStateMachine.encode(
+        new Command(commands.nextLong(), 1, false), application.commands().apply(commands));
   }
 
   SimulatedNode node(NodeId id) {

@@ -1,0 +1,144 @@
+package io.synod.integration.members;
+
+import static io.synod.integration.members.NewNodes.change;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.api.node.Node;
+import io.synod.api.replication.StateMachine;
+import io.synod.integration.harness.QuickFounding;
+import io.synod.runtime.NodeBuilder;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Query;
+import io.synod.typed.StateClient;
+import io.synod.typed.Table;
+import io.synod.typed.TypedStateMachine;
+import io.synod.typed.Types;
+import io.synod.typed.rocksdb.RocksStateMachine;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster begins with the data of a filled state machine. */
+@Tag("slow")
+class ImportTest {
+  private static final Types<Shop> TYPES =
+      Types.of(1, Shop.class).add(2, Price.class).add(3, Rename.class);
+
+  @TempDir
+  private Path directory;
+  private NewNodes nodes;
+
+  record Shop(List<String> names, Table<String, Integer> prices) {}
+
+  record Price(String item) implements Query<Shop, String> {
+    @Override
+    public String answer(Shop shop, Context context) {
+      return shop.names() + " " + shop.prices().get(item).orElse(0);
+    }
+  }
+
+  record Rename(String name) implements Command<Shop, Void> {
+    @Override
+    public Void apply(Shop shop, Context context) {
+      shop.names().add(name);
+      return null;
+    }
+  }
+
+  @BeforeEach
+  void create() {
+    nodes = new NewNodes(directory);
+  }
+
+  @AfterEach
+  void close() {
+    nodes.close();
+  }
+
+  private NodeBuilder founder(StateMachine own, Callable<StateMachine> filled) {
+    return nodes.builder("n1", own, "synod.members", nodes.seats("n1")).importState(filled);
+  }
+
+  private static StateMachine missing() throws IOException {
+    throw new NoSuchFileException("old");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void emptyMembersCopyAnImportedTypedState(boolean onDisk) throws Exception {
+    Function<Shop, StateMachine> machine = shop ->
+        onDisk ? new RocksStateMachine<>(TYPES, shop) : new TypedStateMachine<>(TYPES, shop);
+    Supplier<StateMachine> empty = () -> machine.apply(new Shop(List.of(), Table.empty()));
+    Node first = nodes.start("n1", founder(empty.get(),
+        () -> machine.apply(new Shop(List.of("old"), Table.of(Map.of("bolt", 7))))));
+    StateClient.of(TYPES, first).submit(new Rename("new"));
+    Node second = nodes.startEmpty("n2", empty.get());
+
+    change(first, nodes.addition("n2"));
+
+    assertThat(StateClient.of(TYPES, second).query(new Price("bolt"))).isEqualTo("[old, new] 7");
+  }
+
+  @Test
+  void theCallDoesNothingAtLaterStartsAndAtOtherNodes() throws Exception {
+    Count.add(nodes.start("n1", founder(new Count(0), () -> new Count(1_000))), 3);
+    nodes.get("n1").close();
+
+    Node first = nodes.start("n1", founder(new Count(0), ImportTest::missing));
+    Node second = nodes.start("n2", nodes.builder("n2", new Count(0), "synod.bootstrap", "false")
+        .importState(ImportTest::missing));
+    change(first, nodes.addition("n2"));
+
+    assertThat(Count.at(second)).isEqualTo(1_003);
+  }
+
+  @Test
+  void aFailedImportLeavesNothing() throws Exception {
+    assertThatThrownBy(founder(new Count(0), ImportTest::missing)::start)
+        .hasMessageContaining("nothing was imported").hasCauseInstanceOf(NoSuchFileException.class);
+
+    assertThat(Count.at(nodes.start("n1", founder(new Count(0), () -> new Count(5))))).isEqualTo(5);
+  }
+
+  @Test
+  void theBlankStoreOfAnEarlierStartDoesNotBecomeAnEmptyCluster() throws Exception {
+    nodes.startEmpty("n1", new Count(0)).close();
+
+    assertThatThrownBy(founder(new Count(0), () -> new Count(5))::start)
+        .hasMessageContaining("empty the directory");
+  }
+
+  @Test
+  void aFounderAmongOthersImportsNothing() {
+    NodeBuilder builder =
+        founder(new Count(0), () -> new Count(5)).set("synod.members", nodes.seats("n1", "n2"));
+
+    assertThatThrownBy(builder::start).hasMessageContaining("must name only n1");
+  }
+
+  @Test
+  void aFounderThatHasLostItsDiskFoundsNoSecondCluster() throws Exception {
+    Node first = nodes.start("n1", founder(new Count(0), () -> new Count(5)));
+    nodes.startEmpty("n2", new Count(0));
+    change(first, nodes.addition("n2"));
+    nodes.loseDisk("n1");
+    NodeBuilder again = founder(new Count(0), () -> new Count(5)).set(QuickFounding.KEY, "20s");
+
+    assertThatThrownBy(again::start).hasMessageContaining("the cluster exists already");
+    assertThat(nodes.data("n1")).doesNotExist();
+  }
+}

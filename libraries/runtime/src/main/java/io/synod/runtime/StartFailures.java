@@ -1,0 +1,74 @@
+package io.synod.runtime;
+
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.TransportException;
+import io.synod.runtime.config.InvalidConfigurationException;
+import java.io.InterruptedIOException;
+import java.net.URL;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Names the causes of a failed start that lie in the application around a node or host. */
+final class StartFailures {
+  private static final List<Library> LIBRARIES = List.of(
+      new Library("com.google.common.", "base.Preconditions", "com.google.guava:guava 31.0.1"),
+      new Library("org.yaml.snakeyaml.", "Yaml", "org.yaml:snakeyaml 2.0"),
+      new Library("com.google.inject.", "Guice", "com.google.inject:guice 7.0.0"),
+      new Library("org.slf4j.", "Logger", "org.slf4j:slf4j-api 2.0"));
+  /** Causes may form a cycle. */
+  private static final int MAX_CAUSES = 20;
+
+  /** One of which the application's build may have chosen an older version. */
+  private record Library(String prefix, String anyClass, String needed) {
+    boolean isNamedBy(LinkageError error) {
+      return String.valueOf(error.getMessage()).replace('/', '.').contains(prefix);
+    }
+
+    String advice(LinkageError error) {
+      URL found = StartFailures.class.getClassLoader()
+          .getResource((prefix + anyClass).replace('.', '/') + ".class");
+      return "Synod needs " + needed + " or later, but the class path has "
+          + (found == null ? "none" : found.getPath().replaceFirst("!/[^!]*$", ""))
+          + ". Declare a newer version in your application's build (" + error + ")";
+    }
+  }
+
+  interface Start<N> {
+    N run() throws InvalidConfigurationException, StorageException, TransportException;
+  }
+
+  private StartFailures() {}
+
+  static <N> N explained(Start<N> start)
+      throws InvalidConfigurationException, StorageException, TransportException {
+    try {
+      return start.run();
+    } catch (StorageException e) {
+      // An interrupt closes each file that the thread uses, which looks like a failing disk.
+      throw Thread.currentThread().isInterrupted() && isClosedByInterrupt(e)
+          ? new StorageException("the start was given up, because its thread was interrupted."
+              + " The store is not damaged: start again", e)
+          : e;
+    } catch (RuntimeException | LinkageError e) {
+      Optional<String> advice = causes(e).filter(LinkageError.class::isInstance)
+          .map(LinkageError.class::cast).flatMap(error -> LIBRARIES.stream()
+              .filter(library -> library.isNamedBy(error)).map(library -> library.advice(error)))
+          .findFirst();
+      if (advice.isPresent()) {
+        throw new IllegalStateException(advice.get(), e);
+      }
+      throw e;
+    }
+  }
+
+  private static boolean isClosedByInterrupt(Throwable failure) {
+    return causes(failure).anyMatch(cause -> cause instanceof ClosedChannelException
+        || cause instanceof InterruptedIOException);
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES);
+  }
+}

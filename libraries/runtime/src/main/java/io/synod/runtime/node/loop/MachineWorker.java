@@ -1,0 +1,203 @@
+package io.synod.runtime.node.loop;
+
+import io.synod.callbacks.Watchdog;
+import io.synod.replication.machine.MachineRunner;
+import io.synod.replication.machine.MachineRunner.Hook;
+import io.synod.security.SafeLog;
+import io.synod.serving.LoopTask;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Runs the state machine of one loop on other threads: a node's own, or those of its host. Loop
+ * thread only, unless a method says otherwise.
+ */
+public final class MachineWorker implements MachineRunner, Watchdog.Work {
+  private static final SafeLog LOG = SafeLog.of(MachineWorker.class);
+  /** For how long a node that stops waits for a call of its state machine. */
+  private static final long LAST_CALL_MILLIS = 5_000;
+  private static final long LOOK_MILLIS = 100;
+
+  private final String name;
+  private final EventLoop loop;
+  private final Executor threads;
+  private final Set<Hook> overridden;
+  private final Supplier<String> doing;
+  /** Null unless work waits for the end of the turn. */
+  private MachineRunner.Work requested;
+  /** Null unless its results are still to be taken. */
+  private Run running;
+  private volatile Thread thread;
+  private volatile long runs;
+
+  /**
+   * Nothing runs before the first work.
+   *
+   * @param doing says on any thread what the state machine does, as a sentence for the log
+   */
+  public MachineWorker(String name, EventLoop loop, Executor threads, Set<Hook> overridden,
+      Supplier<String> doing) {
+    this.name = name;
+    this.loop = loop;
+    this.threads = threads;
+    this.overridden = overridden;
+    this.doing = doing;
+  }
+
+  @Override
+  public boolean overrides(Hook hook) {
+    return overridden.contains(hook);
+  }
+
+  @Override
+  public void start(MachineRunner.Work work) {
+    requested = work;
+  }
+
+  /** Hands over all that the turn has asked for. */
+  public void endOfTurn() {
+    if (requested != null) {
+      running = new Run(requested);
+      requested = null;
+      running.work.begin();
+      threads.execute(running::onMachine);
+    } else if (running != null) {
+      running.noteIfAwaited();
+    }
+  }
+
+  @Override
+  public void await() {
+    endOfTurn();
+    if (running != null) {
+      while (!loop.isStopping() && !returns(running.returned, LOOK_MILLIS)) {
+        EventLoop.forgetInterrupt();
+      }
+      if (loop.isStopping()) {
+        throw new CancellationException();
+      }
+      running.run();
+    }
+  }
+
+  private static boolean returns(CompletableFuture<Void> call, long millis) {
+    try {
+      call.get(millis, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
+  }
+
+  /** Whether the caller is code of the state machine. Any thread. */
+  public boolean isCurrent() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  /**
+   * After the last turn: makes the last call once no other one runs, and waits for a few seconds.
+   *
+   * @return completes when it has been made
+   */
+  public CompletableFuture<Void> finish(Runnable last) {
+    boolean isIdle = running == null || running.returned.isDone();
+    CompletableFuture<Void> made = isIdle ? CompletableFuture.runAsync(() -> as(last), threads)
+        : running.returned.thenRun(() -> as(last));
+    Thread busy = thread;
+    if (busy != null && isInExit(busy)) {
+      LOG.error("[{}] close() does not wait for the state machine: it has called System.exit(),"
+          + " which in turn waits for close(). Nothing that was acknowledged is lost. Let the state"
+          + " machine throw an exception instead", name, new Watchdog.Stack(busy));
+    } else if (!isIdle && !returns(made, LAST_CALL_MILLIS) && !running.returned.isDone()
+        || !returns(made, 3 * LAST_CALL_MILLIS)) {
+      LOG.warn("[{}] stops although its state machine has not returned. {}Nothing that was"
+          + " acknowledged is lost. End this process before you start the node again", name,
+          doing.get(),
+          new Watchdog.Stack(Objects.requireNonNullElse(thread, Thread.currentThread())));
+    }
+    return made;
+  }
+
+  private static boolean isInExit(Thread busy) {
+    return Arrays.stream(busy.getStackTrace())
+        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one run at a time
+  private void as(Runnable calls) {
+    runs++;
+    thread = Thread.currentThread();
+    try {
+      calls.run();
+    } finally {
+      thread = null;
+      EventLoop.forgetInterrupt();
+    }
+  }
+
+  @Override
+  public Thread thread() {
+    return thread;
+  }
+
+  @Override
+  public long step() {
+    return runs;
+  }
+
+  @Override
+  public void stuck(long seconds, Watchdog.Stack where) {
+    LOG.warn("[{}] the state machine has been busy for {} s. The node still votes, but its own"
+        + " requests wait. {}The stack trace shows the call", name, seconds, doing.get(), where);
+  }
+
+  private final class Run implements LoopTask {
+    private final MachineRunner.Work work;
+    private final CompletableFuture<Void> returned = new CompletableFuture<>();
+    private volatile boolean isAwaited;
+
+    Run(MachineRunner.Work work) {
+      this.work = work;
+    }
+
+    void onMachine() {
+      as(() -> work.run(System::nanoTime, loop::isStopping));
+      noteIfAwaited();
+      returned.complete(null);
+      loop.post(this);
+    }
+
+    void noteIfAwaited() {
+      if (!isAwaited && work.isAwaited()) {
+        isAwaited = true;
+      }
+    }
+
+    /** The fence puts this task before the read; the loop looks at its queue after the write. */
+    @Override
+    public boolean isUrgent() {
+      VarHandle.fullFence();
+      return isAwaited;
+    }
+
+    @Override
+    public void run() {
+      if (running == this) { // not if the loop has waited for it
+        running = null;
+        work.end();
+      }
+    }
+  }
+}

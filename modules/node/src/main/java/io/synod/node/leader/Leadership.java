@@ -1,0 +1,250 @@
+package io.synod.node.leader;
+
+import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.node.peers.Peers;
+import io.synod.node.plugin.PluginHost;
+import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.Handover;
+import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.Unfit;
+import io.synod.peers.timing.Durations;
+import io.synod.peers.timing.Schedule;
+import io.synod.reconfig.change.ActiveConfiguration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The only class that moves the leadership, or keeps this node from it. Other parts give or
+ * withdraw a {@link Reason}. A leader that is not fit to lead hands over without one, if another
+ * member is fitter. Loop thread only.
+ *
+ * <p>All transfers share one ranking of successors, and one back-off: a member that has not taken
+ * the leadership, or has lost it early, is not asked again during its {@link Probation}.
+ */
+public final class Leadership implements Handover {
+  /** After this time, a successor that does not lead is taken to have missed its turn. */
+  private static final long TRANSFER_NANOS = Schedule.WATCH_NODE.nanos();
+  /** No reason at all is the mildest. */
+  private static final Comparator<Optional<Unfit>> MILDEST_FIRST = Comparator.comparing(
+      reason -> reason.orElse(null), Comparator.nullsFirst(Comparator.<Unfit>reverseOrder()));
+
+  /** Why this node should not lead, although it may be fit. */
+  public enum Reason {
+    CLOSING("this node is closing", true),
+    /** It stays a candidate, because it may turn out that no other member can lead. */
+    REBUILDING("this replica is to be rebuilt", false),
+    COPYING("this replica is being rebuilt", true);
+
+    private final String text;
+    private final boolean endsCandidacy;
+
+    Reason(String text, boolean endsCandidacy) {
+      this.text = text;
+      this.endsCandidacy = endsCandidacy;
+    }
+  }
+
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final WeakLeaderElection election;
+  private final ActiveConfiguration eras;
+  private final MemberFacts.Source members;
+  private final BooleanSupplier storeVotes;
+  private final PreferredLeader preferred;
+  private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
+  private final Map<NodeId, Probation> probations = new TreeMap<>();
+  private final Map<NodeId, Long> askedAt = new TreeMap<>();
+  /** The member that this leader has asked for, until another node leads. */
+  private Optional<NodeId> asked = Optional.empty();
+  private Optional<Term> term = Optional.empty();
+  private boolean isCandidate;
+
+  private record Term(NodeId leader, long since, boolean wasAsked) {}
+
+  /**
+   * Nothing happens before {@link #start}.
+   *
+   * @param busy whether a change of the leader would disturb work that is under way
+   */
+  public Leadership(ProtocolStack layers, PluginHost plugins, Peers peers,
+      MemberFacts.Source members, BooleanSupplier storeVotes, BooleanSupplier busy) {
+    this.context = layers.context();
+    this.configurations = layers.configurations();
+    this.election = layers.election();
+    this.eras = peers.eras();
+    this.members = members;
+    this.storeVotes = storeVotes;
+    this.preferred = new PreferredLeader(layers, plugins, peers.detector(),
+        new PreferredLeader.Conditions(this::couldTakeOver, this::probation, busy),
+        this::yieldTo);
+  }
+
+  /** Starts the election. This node is no candidate until its store votes. */
+  public void startElection(long epoch) {
+    election.eligible(false);
+    election.start(epoch);
+  }
+
+  public void start() {
+    preferred.start();
+  }
+
+  /** Gives or withdraws a reason. */
+  public void set(Reason reason, boolean holds) {
+    if (holds ? reasons.add(reason) : reasons.remove(reason)) {
+      check();
+      reviewCandidacy();
+    }
+  }
+
+  /** The status of the store or the active era may have changed. */
+  public void reviewCandidacy() {
+    boolean now = storeVotes.getAsBoolean() && configurations.allowsLeading()
+        && reasons.stream().noneMatch(reason -> reason.endsCandidacy);
+    if (now != isCandidate) {
+      isCandidate = now;
+      election.eligible(now);
+    }
+  }
+
+  /** Called every second. A node that is only elected acts too: it may never end phase 1. */
+  public void check() {
+    if (!leads()) {
+      return;
+    }
+    reasons.stream().findFirst().ifPresentOrElse(
+        reason -> toOneOf(election.candidates(), reason.text), this::leaveIfUnfit);
+  }
+
+  /** If the others are no better, a new leader would help nobody. */
+  private void leaveIfUnfit() {
+    Optional<Unfit> own = unfit(context.self()).filter(reason -> !reason.soonPasses());
+    own.ifPresent(reason -> toOneOf(active().ids().stream()
+        .filter(id -> active().mayLead(id) && Fitness.forQuorum(members.factsOf(id)).isEmpty())
+        .filter(id -> MILDEST_FIRST.compare(unfit(id), own) < 0 && isRested(id)).toList(),
+        "this node " + reason.text()));
+  }
+
+  private void yieldTo(NodeId better) {
+    if (isRested(better)) {
+      toOneOf(List.of(better), "it is preferred, and is healthy and has caught up");
+    }
+  }
+
+  @Override
+  public Optional<NodeId> toOneOf(Collection<NodeId> those, String because) {
+    Optional<NodeId> pending = asked.filter(
+        id -> those.contains(id) && context.clock().nanos() - askedAt.get(id) < TRANSFER_NANOS);
+    if (pending.isPresent()) {
+      return pending;
+    }
+    Optional<NodeId> successor = those.stream().min(ranking());
+    successor.ifPresent(id -> {
+      context.log().info("handing leadership to " + id + ", because " + because);
+      asked.ifPresent(inVain -> probation(inVain).lost(0));
+      asked = successor;
+      askedAt.put(id, context.clock().nanos());
+      preferred.beginAgain();
+      election.transferTo(id);
+    });
+    return successor;
+  }
+
+  private Comparator<NodeId> ranking() {
+    Set<NodeId> candidates = election.candidates();
+    return Comparator.comparing((NodeId id) -> !candidates.contains(id))
+        .thenComparing(this::unfit, MILDEST_FIRST)
+        .thenComparing(id -> !isRested(id))
+        .thenComparingInt(preferred.preference()::rank)
+        .thenComparing(eras::decided, Comparator.reverseOrder())
+        .thenComparing(Comparator.naturalOrder());
+  }
+
+  private boolean couldTakeOver(NodeId id) {
+    return unfit(id).isEmpty() && (isCandidate || !id.equals(context.self()));
+  }
+
+  private Optional<Unfit> unfit(NodeId id) {
+    return Fitness.toLead(members.factsOf(id));
+  }
+
+  /** The pause has a limit: writes may wait for this transfer, and a group would quiesce in it. */
+  private boolean isRested(NodeId id) {
+    return !askedAt.containsKey(id) || context.clock().nanos() - askedAt.get(id)
+        >= Math.min(probation(id).nanos(), Durations.PATIENCE);
+  }
+
+  private Probation probation(NodeId id) {
+    return probations.computeIfAbsent(
+        id, any -> new Probation(context.settings().nanos(LeaderPreference.AFTER)));
+  }
+
+  /** This node follows that leader now, perhaps again. */
+  public void onLeader(NodeId leader) {
+    preferred.beginAgain();
+    if (term.filter(last -> last.leader().equals(leader)).isPresent()) {
+      return;
+    }
+    long now = context.clock().nanos();
+    term.filter(last -> last.wasAsked() || preferred.preference().prefers(last.leader(), leader))
+        .ifPresent(last -> probation(last.leader()).lost(now - last.since()));
+    term = Optional.of(new Term(leader, now, asked.equals(Optional.of(leader))));
+    asked = Optional.empty();
+    probations.keySet().retainAll(active().ids());
+    askedAt.keySet().retainAll(active().ids());
+  }
+
+  /** In a host: call it in each round in which the leader may change. */
+  public void follow(HostPreference host) {
+    preferred.follow(host);
+  }
+
+  /** An operator or a program asks for that member. Any member may ask, and nothing delays it. */
+  public void request(NodeId successor) {
+    unfit(successor).ifPresent(reason -> context.log().warn(
+        "the leadership is to go to " + successor + ", although it " + reason.text()));
+    election.transferTo(successor);
+  }
+
+  /**
+   * This node is about to stop. Nothing changes if no other member can be elected.
+   *
+   * @return whether this node led and has a successor
+   */
+  public boolean leave() {
+    boolean hasSuccessor = !election.candidates().isEmpty();
+    boolean led = leads();
+    set(Reason.CLOSING, hasSuccessor);
+    return led && hasSuccessor;
+  }
+
+  /** Whether no other node leads yet, and one can. */
+  public boolean awaitsSuccessor() {
+    return (leads() || leader().isEmpty()) && !election.candidates().isEmpty();
+  }
+
+  /** The node that this one follows. */
+  public Optional<NodeId> leader() {
+    return election.leader();
+  }
+
+  private boolean leads() {
+    return leader().equals(Optional.of(context.self()));
+  }
+
+  private Configuration active() {
+    return configurations.activeConfiguration();
+  }
+}

@@ -1,0 +1,57 @@
+package io.synod.peers.fitness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.model.Role;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FitnessTest {
+  private static MemberFacts member(Role role, MemberFacts.Disk disk, MemberFacts.Log log) {
+    return new MemberFacts(role, true, false, disk, log, true, false, false, false);
+  }
+
+  @Test
+  void aMemberWithAFullDiskIsFitForNothing() {
+    MemberFacts full = member(Role.ACCEPTOR, MemberFacts.Disk.FULL, MemberFacts.Log.BEHIND);
+
+    assertThat(List.of(Fitness.forQuorum(full), Fitness.toVote(full), Fitness.toLead(full)))
+        .containsOnly(Optional.of(Unfit.FULL_DISK));
+  }
+
+  @Test
+  void aMemberThatIsBehindCountsButGetsNoRole() {
+    MemberFacts behind = member(Role.ACCEPTOR, MemberFacts.Disk.GOOD, MemberFacts.Log.BEHIND);
+
+    assertThat(Fitness.forQuorum(behind)).isEmpty();
+    assertThat(Fitness.toVote(behind)).contains(Unfit.BEHIND);
+    assertThat(Fitness.toLead(behind)).contains(Unfit.BEHIND);
+  }
+
+  @Test
+  void anAuxiliaryNeedsTheLogOnlyForAnotherRole() {
+    MemberFacts auxiliary = member(Role.AUXILIARY, MemberFacts.Disk.GOOD, MemberFacts.Log.BEHIND);
+
+    assertThat(Fitness.toVote(auxiliary)).isEmpty();
+    assertThat(Fitness.toVote(auxiliary.given(Role.ACCEPTOR))).contains(Unfit.BEHIND);
+  }
+
+  @Test
+  void anOutvotedReplicaVotesButDoesNotLead() {
+    MemberFacts outvoted = new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
+        MemberFacts.Log.CAUGHT_UP, true, false, true, false);
+
+    assertThat(Fitness.toVote(outvoted)).isEmpty();
+    assertThat(Fitness.toLead(outvoted)).contains(Unfit.OUTVOTED);
+  }
+
+  @Test
+  void aReplicaWhoseStateMachineLagsVotesButDoesNotLead() {
+    MemberFacts lagging = new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
+        MemberFacts.Log.CAUGHT_UP, true, false, false, true);
+
+    assertThat(Fitness.toVote(lagging)).isEmpty();
+    assertThat(Fitness.toLead(lagging)).contains(Unfit.MACHINE_LAGS);
+  }
+}

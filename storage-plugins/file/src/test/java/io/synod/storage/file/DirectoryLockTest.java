@@ -1,0 +1,104 @@
+package io.synod.storage.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.files.OsDisk;
+import io.synod.files.StoreGuard;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs(OS.LINUX)
+class DirectoryLockTest {
+  @TempDir
+  private Path directory;
+
+  /** Another process. With a second argument, it knows only the lock of the system. */
+  static final class Second {
+    private Second() {}
+
+    public static void main(String[] arguments) throws IOException {
+      Path store = Path.of(arguments[0]);
+      if (arguments.length == 1) {
+        DirectoryLock.take(store).close();
+      } else {
+        try (FileChannel file = FileChannel.open(store.resolve("lock"), StandardOpenOption.WRITE)) {
+          if (file.tryLock() == null) {
+            throw new IOException("it is in use");
+          }
+        }
+      }
+    }
+  }
+
+  private String complaintOfSecond(String... more) throws Exception {
+    List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
+        "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+        Second.class.getName(), directory.toString()));
+    command.addAll(List.of(more));
+    Process second = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String said = new String(second.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return second.waitFor() == 0 ? "" : said;
+  }
+
+  private void readLockFile() throws IOException {
+    assertThat(Files.readAllBytes(directory.resolve("lock"))).isNotNull();
+  }
+
+  @Test
+  void anotherProcessIsRefusedAlthoughThisOneHasReadTheFile() throws Exception {
+    DirectoryLock lock = DirectoryLock.take(directory);
+    readLockFile();
+
+    assertThat(complaintOfSecond()).contains("is in use by a running node");
+    lock.close();
+    assertThat(complaintOfSecond()).isEmpty();
+  }
+
+  @Test
+  void aRunningStoreTakesADroppedLockAgain() throws Exception {
+    try (Storage storage = Stores.open(new OsDisk(), directory)) {
+      StoreGuard guard = StoreGuard.of(storage).orElseThrow();
+      guard.start();
+      readLockFile();
+      guard.check();
+
+      assertThat(complaintOfSecond("plain")).contains("it is in use");
+      assertThat(guard.warning()).isEmpty();
+    }
+  }
+
+  @Test
+  void aLockOfAnotherClassLoaderIsReportedAsInUse() throws Exception {
+    try (FileChannel other = FileChannel.open(
+        directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      assertThat(other.tryLock()).isNotNull();
+
+      assertThatThrownBy(() -> DirectoryLock.take(directory))
+          .isInstanceOf(StorageException.class).hasMessageContaining("is in use");
+    }
+  }
+
+  @Test
+  void theIdOfALivingProcessMeansNothingInACopyOrAfterACrash(@TempDir Path original)
+      throws Exception {
+    DirectoryLock lock = DirectoryLock.take(original);
+    Files.copy(original.resolve("lock"), directory.resolve("lock"));
+
+    assertThat(directory.resolve("lock")).isNotEmptyFile();
+    assertThat(complaintOfSecond()).isEmpty();
+    lock.close();
+  }
+}
