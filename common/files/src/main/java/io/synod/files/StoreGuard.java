@@ -44,6 +44,9 @@ public final class StoreGuard implements AutoCloseable {
 
   /** What keeps other processes out of the directory. */
   public interface Claim {
+    /** Tells other processes that this one runs with the directory. */
+    void announce();
+
     boolean isIntact() throws IOException;
 
     /** Fails if the directory belongs to somebody else by now. */
@@ -265,6 +268,9 @@ public final class StoreGuard implements AutoCloseable {
   /** A node or host runs with this store from now on. */
   public synchronized void start() {
     running = closed.getCount() > 0;
+    if (running) {
+      claim.announce();
+    }
   }
 
   /** Waits until the next {@link #check} is due; false if the store is closed instead. */

@@ -73,8 +73,9 @@ final class DirectoryBlocks implements DiskBlocks {
     } catch (IOException e) {
       throw DiskErrorMessages.unwritable(area, e);
     }
-    return new DirectoryBlocks(
-        disk, area, use.process(), incarnation, DirectoryLock.take(area)::close);
+    DirectoryLock lock = DirectoryLock.take(area);
+    lock.nameOwner();
+    return new DirectoryBlocks(disk, area, use.process(), incarnation, lock::close);
   }
 
   /**

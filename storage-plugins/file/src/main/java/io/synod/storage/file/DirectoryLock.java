@@ -13,6 +13,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * {@code lock}. Any thread.
  *
  * <p>POSIX drops the lock silently when any code of this process closes that file, for example
- * after reading it. So the file also names the {@link LockOwner}, and a running store takes the
- * lock again at each check, for processes that cannot see this one.
+ * after reading it. So the file of a running store also names the {@link LockOwner}, and that store
+ * takes the lock again at each check, for processes that cannot see this one.
  */
 public final class DirectoryLock implements AutoCloseable {
   /**
@@ -36,12 +39,13 @@ public final class DirectoryLock implements AutoCloseable {
   private final Path directory;
   private volatile FileChannel channel;
   private volatile Optional<Object> lockedFile;
-  private FileLock firstByte;
+  private List<FileLock> parts;
+  private boolean namesOwner;
 
   private DirectoryLock(Path directory, FileChannel channel) throws IOException {
     this.directory = directory;
     this.channel = channel;
-    this.firstByte = lock(channel).orElseThrow(() -> locked(directory));
+    this.parts = lock(channel).orElseThrow(() -> locked(directory));
     this.lockedFile = presentFile();
   }
 
@@ -81,27 +85,31 @@ public final class DirectoryLock implements AutoCloseable {
   }
 
   /** Others need the whole file, so one part keeps them out while the other is taken again. */
-  private Optional<FileLock> lock(FileChannel file) throws IOException {
+  private Optional<List<FileLock>> lock(FileChannel file) throws IOException {
     try {
       FileLock first = file.tryLock(0, 1, false);
-      if (first == null || file.tryLock(1, Long.MAX_VALUE - 1, false) == null
-          || LockOwner.isAnotherProcess(file, new StoreFiles(directory).lock())) {
-        return Optional.empty();
-      }
-      LockOwner.become(file);
-      return Optional.of(first);
+      FileLock rest = first == null ? null : file.tryLock(1, Long.MAX_VALUE - 1, false);
+      return rest == null || LockOwner.isAnotherProcess(file, new StoreFiles(directory).lock())
+          ? Optional.empty() : Optional.of(Arrays.asList(first, rest));
     } catch (OverlappingFileLockException ofAnotherClassLoader) {
       return Optional.empty();
     }
   }
 
-  private synchronized boolean holdAgain() throws IOException {
-    if (firstByte.isValid()) {
-      firstByte.release();
+  /** Call it once the directory is in use, so that a start that is refused changes no file. */
+  public synchronized void nameOwner() {
+    LockOwner.become(channel);
+    namesOwner = true;
+  }
+
+  /** A process that is about to be refused may hold a part just now; the next check gets it. */
+  private synchronized void holdAgain() throws IOException {
+    for (int i = 0; i < parts.size(); i++) {
+      FileLock part = parts.get(i);
+      part.release();
+      parts.set(i, Objects.requireNonNullElse(
+          channel.tryLock(part.position(), part.size(), false), part));
     }
-    FileLock again = channel.tryLock(0, 1, false);
-    firstByte = again == null ? firstByte : again;
-    return again != null;
   }
 
   private Optional<Object> presentFile() throws IOException {
@@ -118,7 +126,16 @@ public final class DirectoryLock implements AutoCloseable {
     return new StoreGuard.Claim() {
       @Override
       public boolean isIntact() throws IOException {
-        return lockedFile.equals(presentFile()) && holdAgain();
+        if (!lockedFile.equals(presentFile())) {
+          return false;
+        }
+        holdAgain();
+        return true;
+      }
+
+      @Override
+      public void announce() {
+        nameOwner();
       }
 
       @Override
@@ -135,11 +152,12 @@ public final class DirectoryLock implements AutoCloseable {
     FileChannel next = open(directory);
     FileChannel needless = next;
     try {
-      firstByte = lock(next).orElseThrow(
+      parts = lock(next).orElseThrow(
           () -> new IOException("another process uses the directory now"));
       lockedFile = presentFile();
       needless = channel;
       channel = next;
+      nameOwner();
     } finally {
       needless.close();
     }
@@ -167,7 +185,7 @@ public final class DirectoryLock implements AutoCloseable {
         channel.close();
       }
     } catch (IOException e) {
-      // Nothing was written through the file, and closing releases the lock even if it fails.
+      // Closing releases the lock even if it fails.
       return;
     } finally {
       HELD.remove(directory);
@@ -175,9 +193,11 @@ public final class DirectoryLock implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     if (channel.isOpen()) {
-      LockOwner.resign(channel);
+      if (namesOwner) {
+        LockOwner.resign(channel);
+      }
       release(directory, channel);
     }
   }

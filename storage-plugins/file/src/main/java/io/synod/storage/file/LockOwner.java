@@ -26,7 +26,7 @@ final class LockOwner {
     ByteBuffer bytes = ByteBuffer.allocate(LONGEST_ID);
     open.read(bytes, 0);
     String id = StandardCharsets.US_ASCII.decode(bytes.flip()).toString().strip();
-    if (!id.matches("[0-9]+") || id.equals(ownId())) {
+    if (!id.matches("[0-9]+") || isThisProcess(id)) {
       return false;
     }
     try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc", id, "fd"))) {
@@ -39,6 +39,11 @@ final class LockOwner {
     } catch (IOException | DirectoryIteratorException goneOrOfAnotherUser) {
       return false;
     }
+  }
+
+  /** Threads get their ids from the same range, and {@code /proc} shows them as processes. */
+  private static boolean isThisProcess(String id) {
+    return Files.exists(Path.of("/proc/self/task", id));
   }
 
   /** Compares the names first, because a look at a file of another mount may hang. */
@@ -60,23 +65,26 @@ final class LockOwner {
     }
   }
 
-  static void become(FileChannel open) throws IOException {
-    try {
-      open.truncate(0).write(StandardCharsets.US_ASCII.encode(ownId()), 0);
-    } catch (IOException e) {
-      if (!open.isOpen()) {
-        throw e;
-      }
-      LOG.debug("the lock file cannot name this process; a full disk must not prevent a start", e);
-    }
+  static void become(FileChannel open) {
+    write(open, ownId());
   }
 
   /** Leaves the file as a stopped store has it. */
   static void resign(FileChannel open) {
+    write(open, "");
+  }
+
+  /** An interrupt would close the channel, and so drop the lock. */
+  private static void write(FileChannel open, String id) {
+    boolean interrupted = Thread.interrupted();
     try {
-      open.truncate(0);
+      open.truncate(0).write(StandardCharsets.US_ASCII.encode(id), 0);
     } catch (IOException e) {
-      LOG.debug("the lock file still names this process, which means nothing once it is closed", e);
+      LOG.debug("the lock file cannot be written; a full disk must not prevent a start", e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.storage.Storage;
@@ -60,6 +61,7 @@ class DirectoryLockTest {
   @Test
   void anotherProcessIsRefusedAlthoughThisOneHasReadTheFile() throws Exception {
     DirectoryLock lock = DirectoryLock.take(directory);
+    lock.nameOwner();
     readLockFile();
 
     assertThat(complaintOfSecond()).contains("is in use by a running node");
@@ -92,9 +94,18 @@ class DirectoryLockTest {
   }
 
   @Test
+  void anIdThatNowBelongsToAThreadOfThisProcessMeansNothing() throws Exception {
+    Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+    Files.writeString(directory.resolve("lock"), thread.toString());
+
+    assertThatCode(() -> DirectoryLock.take(directory).close()).doesNotThrowAnyException();
+  }
+
+  @Test
   void theIdOfALivingProcessMeansNothingInACopyOrAfterACrash(@TempDir Path original)
       throws Exception {
     DirectoryLock lock = DirectoryLock.take(original);
+    lock.nameOwner();
     Files.copy(original.resolve("lock"), directory.resolve("lock"));
 
     assertThat(directory.resolve("lock")).isNotEmptyFile();
