@@ -73,7 +73,8 @@ spec:
   # All members must run before one of them is ready.
   podManagementPolicy: Parallel
   # A rolling update ignores the disruption budget, and stops a second pod while one is down. The script 'update' does not.
-  updateStrategy: {type: OnDelete}
+  # The null removes the default of an earlier manifest, which Kubernetes refuses beside this type.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: synod}
   template:

@@ -38,6 +38,11 @@ class KubernetesPageTest extends PageTest {
 
       mark(false, 0, 1, 2);
       release(3);
+      awaitPods("synod-0 2 synod-1 <none> synod-2 3");
+      shell.runUntil("tail -n 1 update.log", "0 of 3 pods are ready");
+      mark(false, 2);
+      awaitPods("synod-0 2 synod-1 3 synod-2 3");
+      mark(false, 1);
       awaitPods("synod-0 3 synod-1 3 synod-2 3");
       mark(true, 0, 1, 2);
       assertThat(shell.run("wait $! && cat update.log")).contains("all 3 pods are up to date");
@@ -81,7 +86,7 @@ class KubernetesPageTest extends PageTest {
   private void mark(boolean ready, int... pods) {
     String status = """
         {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "%s"}],\
-         "containerStatuses": [{"name": "synod", "state": {"running": {}}}]}}\
+         "containerStatuses": [{"name": "synod", "started": true}]}}\
         """.formatted(ready ? "True" : "False");
     for (int pod : pods) {
       shell.run("kubectl patch pod synod-" + pod + " --subresource status -p '" + status + "'");
