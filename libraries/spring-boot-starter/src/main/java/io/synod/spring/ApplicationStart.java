@@ -1,7 +1,6 @@
 package io.synod.spring;
 
 import io.synod.api.node.Health;
-import java.util.function.Supplier;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -11,7 +10,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /** Fails until the application has started, so that a broken release never counts as ready. */
-final class ApplicationStart implements ApplicationListener<ApplicationEvent>, Supplier<Health> {
+final class ApplicationStart implements ApplicationListener<ApplicationEvent> {
   private final ApplicationContext application;
   private volatile Health health = Health.failing("the application is still starting: Spring has"
       + " not yet created all beans and run all runners. See its log");
@@ -31,8 +30,7 @@ final class ApplicationStart implements ApplicationListener<ApplicationEvent>, S
     }
   }
 
-  @Override
-  public Health get() {
+  Health health() {
     return health;
   }
 }

@@ -81,7 +81,7 @@ public class SynodAutoConfiguration {
       StateMachine machine, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
       TestContexts others, ApplicationStart start) throws Exception {
-    NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(start);
+    NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(start::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
@@ -96,7 +96,8 @@ public class SynodAutoConfiguration {
       GroupMachines machines, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
       TestContexts others, ApplicationStart start) throws Exception {
-    HostBuilder builder = Synod.host().machines(machines::create).applicationHealth(start);
+    HostBuilder builder =
+        Synod.host().machines(machines::create).applicationHealth(start::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);

@@ -26,6 +26,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.security.Descriptors;
+import io.synod.security.NetworkNames;
 import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
@@ -122,6 +123,7 @@ public final class RespServer implements AutoCloseable {
     security.start(group);
     try {
       listening = bootstrap().bind(address.host(), address.port()).sync().channel();
+      NetworkNames.warnIfUnreachable("Redis port", address.host(), listening.localAddress());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while binding " + address, e);

@@ -16,6 +16,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Descriptors;
+import io.synod.security.NetworkNames;
 import io.synod.security.SecuritySettings;
 import io.synod.transport.pipeline.Lobby;
 import io.synod.transport.pipeline.TlsDetector;
@@ -88,6 +89,7 @@ public final class HttpPort implements AutoCloseable {
         });
     try {
       listening = bootstrap.bind(address.host(), address.port()).sync().channel();
+      NetworkNames.warnIfUnreachable("admin port", address.host(), listening.localAddress());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while binding " + address, e);

@@ -1,6 +1,7 @@
 package io.synod.runtime.master;
 
 import io.synod.api.transport.PeerAddress;
+import io.synod.security.NetworkNames;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -66,7 +67,7 @@ public final class RespClient implements AutoCloseable {
 
   /** A name may have several addresses, and the server need not listen on all of them. */
   private static Socket connect(PeerAddress server, int millis) throws IOException {
-    InetAddress[] addresses = InetAddress.getAllByName(server.host());
+    InetAddress[] addresses = NetworkNames.recent(InetAddress::getAllByName, server.host());
     for (int i = 0; ; i++) {
       Socket socket = new Socket();
       try {

@@ -18,6 +18,7 @@ import io.synod.files.Disk;
 import io.synod.files.OsDisk;
 import io.synod.security.Descriptors;
 import io.synod.security.Keys;
+import io.synod.security.NetworkNames;
 import io.synod.transport.pipeline.TlsPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -120,6 +121,7 @@ public final class DiskServer implements AutoCloseable {
         });
     try {
       listening = bootstrap.bind(address.host(), address.port()).sync().channel();
+      NetworkNames.warnIfUnreachable("disk", address.host(), listening.localAddress());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while binding " + address, e);

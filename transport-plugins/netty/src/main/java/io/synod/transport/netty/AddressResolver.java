@@ -3,6 +3,7 @@ package io.synod.transport.netty;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.transport.PeerAddress;
+import io.synod.security.NetworkNames;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -16,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -25,8 +25,6 @@ import java.util.stream.Stream;
  * name has a thread of its own meanwhile: one that gets no answer delays no other.
  */
 final class AddressResolver implements AutoCloseable {
-  private static final long SPELLING_NANOS = TimeUnit.SECONDS.toNanos(2);
-
   private final ExecutorService executor;
   private final Names names;
   private final Map<PeerAddress, CompletableFuture<List<InetSocketAddress>>> running =
@@ -104,31 +102,9 @@ final class AddressResolver implements AutoCloseable {
     return own;
   }
 
-  /**
-   * The JDK remembers each answer for 30 s, and only the whole JVM could change that. But its cache
-   * tells capitals from small letters, and name services do not (RFC 4343).
-   */
   private List<InetSocketAddress> current(PeerAddress address) throws UnknownHostException {
-    try {
-      return names.addressesOf(new PeerAddress(
-          spelling(address.host(), System.nanoTime() / SPELLING_NANOS), address.port()));
-    } catch (UnknownHostException e) {
-      return names.addressesOf(address);
-    }
-  }
-
-  /** Each bit of the number makes one letter a capital. */
-  private static String spelling(String name, long number) {
-    char[] letters = name.toCharArray();
-    long bits = number;
-    for (int i = 0; i < letters.length; i++) {
-      char small = Character.toLowerCase(letters[i]);
-      if (small >= 'a' && small <= 'z') {
-        letters[i] = (bits & 1) == 0 ? small : Character.toUpperCase(small);
-        bits >>>= 1;
-      }
-    }
-    return new String(letters);
+    return NetworkNames.recent(
+        host -> names.addressesOf(new PeerAddress(host, address.port())), address.host());
   }
 
   @Override

@@ -210,10 +210,12 @@ final class PeerConnection {
     Call call = new Call(address, tlsFailure);
     Handshake.Hello hello = Handshake.Hello.ofPeer(
         endpoint, connector.limits().maxFrame(), listener.cluster(), listener.names().run());
+    // The try without TLS belongs to the same attempt, or it would always meet the next address.
+    int number = tlsFailure.isPresent() ? attempt - 1 : attempt++;
     // Behind a gateway the caller's address leads nowhere, so the name gets the first try.
     Optional<InetAddress> caller =
-        attempt == afterWelcome ? Optional.empty() : listener.callerAddress(peer);
-    through.dial(address, new AddressResolver.Attempt(attempt++, caller), loop,
+        number == afterWelcome ? Optional.empty() : listener.callerAddress(peer);
+    through.dial(address, new AddressResolver.Attempt(number, caller), loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 class AddressResolverTest {
   private static final InetSocketAddress OLD = new InetSocketAddress("192.0.2.1", 1);
   private static final InetSocketAddress NEW = new InetSocketAddress("192.0.2.2", 1);
-  private static final String NAME = "a-name-that-has-enough-letters-for-all-times.test";
+  /** A later attempt never spells it so. */
+  private static final String NAME = "a-member-of.TEST";
 
   private static CompletableFuture<List<InetSocketAddress>> resolve(
       AddressResolver resolver, String name, int attempt, InetAddress... caller) {

@@ -7,6 +7,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.security.NetworkNames;
 import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import io.synod.storage.file.DirectoryLock;
@@ -16,9 +17,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Finds the address on which a node or host listens, before it touches its store. */
@@ -81,11 +83,12 @@ public final class ListenAddress {
 
   /** Other machines may know a name by another address than this one, as on Debian. */
   PeerAddress choose() throws TransportException {
-    if (wanted.host().toLowerCase(Locale.ROOT).matches("[0-9.]+|.*(:|localhost|loopback).*")) {
+    if (!NetworkNames.isSharedName(wanted.host())) {
       return wanted;
     }
     Optional<InetAddress> found = names.addressOf(wanted.host());
-    if (found.filter(address -> !address.isLoopbackAddress()).isPresent() || isPortShared(found)) {
+    if (found.filter(address -> !address.isLoopbackAddress()).isPresent()
+        || isDeliberate(found) || isPortShared(found)) {
       return at(found);
     }
     String fact = wanted.host() + found.map(address -> " is the loopback address "
@@ -100,12 +103,28 @@ public final class ListenAddress {
     return at(found);
   }
 
+  /** A name in {@code synod.listen} may lead to loopback on purpose, as behind a proxy. */
+  private boolean isDeliberate(Optional<InetAddress> own) {
+    return !config.settings().get(RuntimeSettings.LISTEN).isEmpty()
+        && own.filter(address -> !NetworkNames.standsForMachine(address)).isPresent();
+  }
+
   /** Whether another member has this port on another loopback address of this machine. */
   private boolean isPortShared(Optional<InetAddress> own) {
     return config.members().values().stream()
         .filter(other -> other.port() == wanted.port() && !other.equals(wanted))
-        .map(other -> names.addressOf(other.host())).filter(other -> !other.equals(own))
+        .map(other -> lookUpBriefly(other.host())).toList().stream().map(CompletableFuture::join)
+        .filter(other -> !other.equals(own))
         .flatMap(Optional::stream).anyMatch(InetAddress::isLoopbackAddress);
+  }
+
+  /** A name of this machine resolves at once, and a slow name must not delay the start. */
+  private CompletableFuture<Optional<InetAddress>> lookUpBriefly(String host) {
+    return CompletableFuture.supplyAsync(() -> names.addressOf(host), task -> {
+      Thread thread = new Thread(task, "synod-" + config.node() + "-names");
+      thread.setDaemon(true);
+      thread.start();
+    }).completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS);
   }
 
   private PeerAddress at(Optional<InetAddress> found) throws TransportException {
