@@ -60,7 +60,7 @@ class ReplicatedStateFuzzTest {
       public void opened(long nonce, long session) {}
 
       @Override
-      public void answered(long session, long sequence, Outcome outcome) {}
+      public void answered(long session, long sequence, List<Outcome> outcomes) {}
 
       @Override
       public void expired(long session) {}

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Forwards all calls to another total order broadcast, also those that later releases add.
@@ -132,6 +133,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   @Override
   public void limitUndecided(LongSupplier bytes) {
     inner.limitUndecided(bytes);
+  }
+
+  @Override
+  public RunLimit acceptRuns(ToIntFunction<byte[]> commands) {
+    return inner.acceptRuns(commands);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Total order broadcast (Deconstructing Paxos §3.4; figure 9): puts messages into batches, proposes
@@ -217,6 +218,19 @@ public interface TotalOrderBroadcast {
    * values that peers have decided are probably on the same way, and need not be fetched yet.
    */
   default void onValuesRelayed() {}
+
+  /**
+   * Offers messages that carry several commands. Limits on the number of messages then count these
+   * commands. Called once, before the start. By default each command has a message of its own.
+   *
+   * @param commands returns how many a message carries
+   */
+  default RunLimit acceptRuns(ToIntFunction<byte[]> commands) {
+    return new RunLimit(1, 0);
+  }
+
+  /** A message with several commands may have so many of them, and so many bytes. */
+  record RunLimit(int commands, long bytes) {}
 
   /** Ends a turn of the loop: proposes the queued messages and sends the messages that are due. */
   void endOfTurn();

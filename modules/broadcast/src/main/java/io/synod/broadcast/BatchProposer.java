@@ -1,6 +1,7 @@
 package io.synod.broadcast;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.broadcast.TotalOrderBroadcast.RunLimit;
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.consensus.RoundBasedConsensus;
@@ -10,6 +11,7 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /** Decides when the leader proposes the messages in the queue, and puts them into batches. */
 final class BatchProposer {
@@ -57,6 +59,12 @@ final class BatchProposer {
 
   void limitUndecided(LongSupplier bytes) {
     undecidedLimit = bytes;
+  }
+
+  /** A run is never split, so it must fit into a batch and into the queue. */
+  RunLimit acceptRuns(ToIntFunction<byte[]> commands) {
+    queue.countBy(commands);
+    return new RunLimit(Math.min(batchCount, queue.maxCount()), batchBytes);
   }
 
   SubmitResult add(byte[] message) {

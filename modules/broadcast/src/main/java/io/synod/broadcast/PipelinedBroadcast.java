@@ -45,6 +45,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Total order broadcast with several instances at a time (Deconstructing Paxos, figure 9). The
@@ -487,6 +488,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void timeFrom(TimeSource source) {
     proposer.timeFrom(source);
+  }
+
+  @Override
+  public RunLimit acceptRuns(ToIntFunction<byte[]> commands) {
+    return proposer.acceptRuns(commands);
   }
 
   @Override

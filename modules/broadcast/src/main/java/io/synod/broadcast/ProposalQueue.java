@@ -8,8 +8,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 
-/** Messages that are accepted and not proposed yet; their number and total size are limited. */
+/**
+ * Messages that are accepted and not proposed yet; their number and total size are limited. A
+ * message counts as often as it has commands.
+ */
 final class ProposalQueue {
   private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
   /** The waiting messages that arrived when a whole window of batches was already waiting. */
@@ -18,6 +22,8 @@ final class ProposalQueue {
   private final int maxCount;
   private final long windowCount;
   private final long windowBytes;
+  private ToIntFunction<byte[]> commands = message -> 1;
+  private int count;
   private long bytes;
   private long taken;
   /** The size that all of them would take in one batch. */
@@ -31,6 +37,14 @@ final class ProposalQueue {
     this.windowBytes = windowBytes;
   }
 
+  void countBy(ToIntFunction<byte[]> counter) {
+    commands = counter;
+  }
+
+  int maxCount() {
+    return maxCount;
+  }
+
   /**
    * Senders repeat a message that waits for long. If the copies waited too, the queue would get
    * slower with each repetition. While it is short, looking for copies is not worth the time.
@@ -40,13 +54,15 @@ final class ProposalQueue {
     if (isLong && backlog.contains(message)) {
       return SubmitResult.ACCEPTED;
     }
-    if (messages.size() >= maxCount || bytes + message.length > maxBytes && bytes > 0) {
+    int more = commands.applyAsInt(message);
+    if (count > 0 && (count + more > maxCount || bytes + message.length > maxBytes)) {
       return SubmitResult.OVERLOADED;
     }
     if (isLong) {
       backlog.add(message);
     }
     messages.add(message);
+    count += more;
     bytes += message.length;
     batched += Batch.sizeOf(message.length);
     return SubmitResult.ACCEPTED;
@@ -57,7 +73,7 @@ final class ProposalQueue {
   }
 
   int count() {
-    return messages.size();
+    return count;
   }
 
   /** How many messages were proposed since the start. */
@@ -76,16 +92,18 @@ final class ProposalQueue {
 
   /** Whether the next batch is full, so that no later message could be part of it. */
   boolean fills(long batchCount, long batchBytes) {
-    return messages.size() >= batchCount || batched >= batchBytes;
+    return count >= batchCount || batched >= batchBytes;
   }
 
   /** Takes the next batch: the first message, if there is one, then as many as fit. */
   Value takeBatch(long timeMillis, int batchCount, long batchBytes) {
     List<byte[]> batch = new ArrayList<>(Math.min(messages.size(), 1024));
     long size = 0;
-    while (!messages.isEmpty() && batch.size() < batchCount) {
+    long full = taken + batchCount;
+    while (!messages.isEmpty()) {
       size += Batch.sizeOf(messages.peek().length);
-      if (size > batchBytes && !batch.isEmpty()) {
+      int more = commands.applyAsInt(messages.peek());
+      if ((size > batchBytes || taken + more > full) && !batch.isEmpty()) {
         break;
       }
       byte[] message = messages.poll();
@@ -95,7 +113,8 @@ final class ProposalQueue {
       bytes -= message.length;
       batched -= Batch.sizeOf(message.length);
       batch.add(message);
-      taken++;
+      taken += more;
+      count -= more;
     }
     return Batch.encode(timeMillis, batch);
   }
@@ -103,6 +122,7 @@ final class ProposalQueue {
   void clear() {
     messages.clear();
     backlog.clear();
+    count = 0;
     bytes = 0;
     batched = 0;
   }

@@ -59,6 +59,20 @@ class ProposalQueueTest {
   }
 
   @Test
+  void aMessageCountsAsOftenAsItHasCommands() {
+    ProposalQueue queue = new ProposalQueue(1000, 9, 100, 1000);
+    queue.countBy(message -> message.length);
+    queue.add(message(1, 3));
+    queue.add(message(2, 2));
+    queue.add(message(3, 3));
+
+    assertThat(queue.add(message(4, 2))).isEqualTo(SubmitResult.OVERLOADED);
+    assertThat(queue.fills(8, 1000)).isTrue();
+    assertThat(tags(queue.takeBatch(0, 7, 1000))).containsExactly(1, 2);
+    assertThat(queue.count()).isEqualTo(3);
+  }
+
+  @Test
   void aBatchCarriesTheTime() {
     ProposalQueue queue = new ProposalQueue(1000, 100, 100, 1000);
     queue.add(message(1, 1));

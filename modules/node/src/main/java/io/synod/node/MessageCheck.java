@@ -32,6 +32,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import java.nio.ByteBuffer;
@@ -168,17 +169,23 @@ final class MessageCheck {
     for (byte[] entry : forward.entries()) {
       if (!isEntryOfPeers(entry)) {
         reject(from, forward, "it forwards " + entry.length + " bytes that are not a log entry");
-      } else if (!EntryCheck.isTooLarge(entry, maxCommand)) {
+      } else if (entry.length <= maxCommand) {
         valid.add(entry);
       } else {
-        reject(from, forward, "it forwards an entry of " + entry.length + " bytes, which is more"
-            + " than " + ReplicationSettings.MAX_COMMAND.key() + " allows here");
-        if (Feature.TOO_LARGE_ENTRIES.isIn(format.getAsInt())) {
-          valid.add(LogEntry.tooLarge(entry, maxCommand));
-        }
+        CommandRun.split(entry).forEach(each -> limited(from, forward, each).ifPresent(valid::add));
       }
     }
     return new Forward(valid);
+  }
+
+  private Optional<byte[]> limited(NodeId from, Forward forward, byte[] entry) {
+    if (!EntryCheck.isTooLarge(entry, maxCommand)) {
+      return Optional.of(entry);
+    }
+    reject(from, forward, "it forwards an entry of " + entry.length + " bytes, which is more"
+        + " than " + ReplicationSettings.MAX_COMMAND.key() + " allows here");
+    return Optional.of(LogEntry.tooLarge(entry, maxCommand))
+        .filter(any -> Feature.TOO_LARGE_ENTRIES.isIn(format.getAsInt()));
   }
 
   /** Only leaders write the other kinds. */

@@ -36,6 +36,7 @@ import io.synod.replication.feed.Consumers;
 import io.synod.replication.feed.FeedCopy;
 import io.synod.replication.feed.FeedSupply;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
@@ -114,7 +115,9 @@ public final class Replication {
     if (!space.hasRoomForForwarded()) {
       replica.onForward(from, forward, command -> false);
     } else if (isFull) {
-      deletions.findIn(forward.entries(), () -> replica.onForward(from, forward,
+      ReplicationMessage.Forward single = new ReplicationMessage.Forward(
+          forward.entries().stream().flatMap(entry -> CommandRun.split(entry).stream()).toList());
+      deletions.findIn(single.entries(), () -> replica.onForward(from, single,
           command -> deletions.need(command) && space.takeFromReserve(command.length)));
     } else {
       replica.onForward(from, forward, command -> true);

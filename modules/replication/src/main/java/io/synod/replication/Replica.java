@@ -131,7 +131,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.throttle = new Throttle(
         context, calls, () -> node.replicas().size(), () -> machine().backlogLimit());
     Intake intake = new Intake(new Admission(calls, command -> UserCode.admit(user, command)),
-        throttle, forwarder, this::format, this::ofCommands);
+        throttle, forwarder, this::format, Intake.runsOf(broadcast, settings), this::ofCommands);
     this.openings = new PendingSessions(
         context.random(), this::applied, forwarder, this::retransmission);
     this.own = new OwnSession(context, sessions, openings, intake);

@@ -5,6 +5,7 @@ import io.synod.replication.apply.Applier;
 import io.synod.replication.session.ClientSessions;
 import io.synod.replication.session.OwnSession;
 import io.synod.replication.session.PendingSessions;
+import java.util.List;
 
 /** Passes each result of the {@link Applier} to the caller at this node that waits for it. */
 record WaitingCallers(
@@ -18,8 +19,9 @@ record WaitingCallers(
   }
 
   @Override
-  public void answered(long session, long sequence, Outcome outcome) {
-    if (own.answered(session, sequence, outcome) || clients.answered(session, sequence, outcome)) {
+  public void answered(long session, long sequence, List<Outcome> outcomes) {
+    if (own.answered(session, sequence, outcomes)
+        || clients.answered(session, sequence, outcomes)) {
       progress.answered();
     }
   }

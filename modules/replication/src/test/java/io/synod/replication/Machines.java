@@ -22,6 +22,7 @@ import io.synod.replication.session.Intake;
 import io.synod.replication.session.SessionTable;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
+import java.util.List;
 
 /** Parts of a replica whose state machine needs no time. */
 public final class Machines {
@@ -44,7 +45,7 @@ public final class Machines {
       public void opened(long nonce, long session) {}
 
       @Override
-      public void answered(long session, long sequence, Outcome outcome) {}
+      public void answered(long session, long sequence, List<Outcome> outcomes) {}
 
       @Override
       public void expired(long session) {}
@@ -58,7 +59,8 @@ public final class Machines {
     return new Intake(new Admission(calls, command -> command),
         new Throttle(context, calls, () -> 1, () -> 0),
         new LeaderForwarder(context, broadcast),
-        () -> Feature.HIGHEST_LEVEL, harness::retransmission);
+        () -> Feature.HIGHEST_LEVEL, Intake.runsOf(broadcast, context.settings()),
+        harness::retransmission);
   }
 
   public static byte[] snapshot(Replica replica, KnownConfigurations eras, LogDigests digests) {

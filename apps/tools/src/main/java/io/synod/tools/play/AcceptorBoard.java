@@ -1,6 +1,5 @@
 package io.synod.tools.play;
 
-import io.synod.api.broadcast.Batch;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -8,7 +7,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Value;
 import io.synod.api.storage.DurableRecord;
-import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.CommandRun;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -179,8 +178,8 @@ final class AcceptorBoard {
   private static Set<String> commands(Value value) {
     Set<String> commands = new LinkedHashSet<>();
     if (value.kind() == Value.Kind.BATCH) {
-      Batch.forEach(value, (index, entry) -> LogEntry.payload(entry).ifPresent(
-          payload -> commands.add(StandardCharsets.UTF_8.decode(payload).toString())));
+      CommandRun.forEach(value, (index, session, sequence, payload) ->
+          commands.add(StandardCharsets.UTF_8.decode(payload).toString()));
     }
     commands.removeIf(String::isBlank);
     return commands;

@@ -14,6 +14,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.StateMachine;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
@@ -22,6 +23,7 @@ import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
 import io.synod.replication.session.TooLarge;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -46,7 +48,7 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
   private final OldEntries old;
   private final BooleanSupplier diskIsFull;
   private final StoredGoal goal = new StoredGoal();
-  private final Batch.Visitor visitor = this::apply;
+  private final Batch.Visitor visitor = (number, entry) -> apply(entry);
   private InstanceId applied = InstanceId.NONE;
   private InstanceId lastCommand = InstanceId.NONE;
   private long commands;
@@ -67,18 +69,19 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
   /** Null unless it stands for the next event or result. */
   private byte[] comparedAs;
   private LongConsumer verifier = request -> {};
-  /** The position of the entry that is being applied, in its instance. */
+  /** The position of the entry or command that is being applied, in its instance. */
   private int index;
+  private int nextIndex;
   /** The state machine has not returned yet. */
   private boolean applying;
   private final TreeSet<LogPosition> skipped = new TreeSet<>();
 
-  /** Takes each result at once, so that no object and no list is needed to return it. */
+  /** Takes the results of the entries. */
   public interface Callers {
     void opened(long nonce, long session);
 
-    /** The log has decided a command, now or earlier. */
-    void answered(long session, long sequence, Outcome outcome);
+    /** The log has decided these commands from that one on, now or earlier. */
+    void answered(long session, long sequence, List<Outcome> outcomes);
 
     void expired(long session);
   }
@@ -234,6 +237,7 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
           outcome(context, command);
         });
       } else {
+        nextIndex = 0;
         Batch.forEach(value, visitor);
         sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
       }
@@ -273,7 +277,9 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
    * An invalid entry has no effect. That depends on its bytes alone, so it is the same at every
    * replica.
    */
-  private void apply(int at, ByteBuffer bytes) {
+  private void apply(ByteBuffer bytes) {
+    int at = nextIndex;
+    nextIndex += CommandRun.positions(bytes);
     if (!EntryCheck.isValid(bytes, format)) {
       origin.read(bytes);
       return;
@@ -281,7 +287,7 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
     index = at;
     byte type = bytes.get();
     switch (type) {
-      case LogEntry.COMMAND, LogEntry.TOO_LARGE -> command(type, bytes);
+      case LogEntry.COMMAND, LogEntry.TOO_LARGE, LogEntry.RUN -> commands(type, bytes);
       case LogEntry.OPEN -> open(bytes);
       case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
       case LogEntry.NOTE -> note(bytes);
@@ -296,10 +302,10 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
     }
   }
 
-  /** Exactly once: a command takes effect only if it is the next one of its session. */
-  private void command(byte type, ByteBuffer bytes) {
+  private void commands(byte type, ByteBuffer bytes) {
+    int start = bytes.position() - 1;
     long number = bytes.getLong();
-    long sequence = bytes.getLong();
+    long first = bytes.getLong();
     long answered = bytes.getLong();
     Session session = sessions.get(number);
     // The client has received answers to commands that this log does not contain, for example
@@ -310,17 +316,32 @@ public final class Applier implements StateMachine.Context, ComparedOutcomes {
     }
     session.touch(timeMillis);
     session.answered(answered);
+    long from = Math.max(first, session.firstKept());
+    List<Outcome> outcomes = new ArrayList<>(nextIndex - index);
+    if (type == LogEntry.RUN) {
+      CommandRun.forEach(index, bytes.position(start), (position, same, sequence, command) -> {
+        index = position;
+        decide(session, sequence, LogEntry.COMMAND, command, outcomes);
+      });
+    } else {
+      decide(session, first, type, bytes, outcomes);
+    }
+    sessions.limitResults(instance, limits.keptResultBytes());
+    if (!outcomes.isEmpty()) {
+      callers.answered(number, from, outcomes);
+    }
+  }
+
+  /** Exactly once: a command takes effect only if it is the next one of its session. */
+  private void decide(
+      Session session, long sequence, byte type, ByteBuffer bytes, List<Outcome> outcomes) {
     if (session.isNext(sequence)) {
       Outcome outcome =
           type == LogEntry.TOO_LARGE ? TooLarge.withLimit(bytes.getLong()) : outcome(this, bytes);
       session.answer(outcome);
-      sessions.limitResults(instance, limits.keptResultBytes());
-      callers.answered(number, sequence, outcome);
-    } else {
-      Outcome kept = session.kept(sequence);
-      if (kept != null) {
-        callers.answered(number, sequence, kept);
-      }
+      outcomes.add(outcome);
+    } else if (sequence >= session.firstKept() && sequence <= session.last()) {
+      outcomes.add(session.kept(sequence));
     }
   }
 

@@ -14,6 +14,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.PeriodicTask;
 import io.synod.peers.timing.Schedule;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
@@ -273,8 +274,7 @@ public final class CommandSkipper {
   private static boolean isCommand(Value value, int index) {
     boolean[] found = new boolean[1];
     if (isBatch(value)) {
-      Batch.forEach(value, (at, entry) -> found[0] |=
-          at == index && entry.hasRemaining() && entry.get() == LogEntry.COMMAND);
+      CommandRun.forEach(value, (at, session, sequence, command) -> found[0] |= at == index);
     }
     return found[0];
   }

@@ -86,7 +86,7 @@ public final class DetachedSnapshots {
     public void opened(long nonce, long session) {}
 
     @Override
-    public void answered(long session, long sequence, Outcome outcome) {}
+    public void answered(long session, long sequence, List<Outcome> outcomes) {}
 
     @Override
     public void expired(long session) {}

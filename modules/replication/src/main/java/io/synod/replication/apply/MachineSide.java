@@ -1,6 +1,5 @@
 package io.synod.replication.apply;
 
-import io.synod.api.broadcast.Batch;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Value;
@@ -171,7 +170,7 @@ public final class MachineSide {
     private final Value value;
     private final List<Runnable> tasks = new ArrayList<>(2);
     private boolean isDiskFull;
-    private Answers answers;
+    private final List<Runnable> answers = new ArrayList<>(1);
     private long commands;
     /** Null if a snapshot has replaced the instance. */
     private AppliedState after;
@@ -206,8 +205,6 @@ public final class MachineSide {
     @Override
     protected void run() {
       if (applier.applied().before(at)) {
-        boolean isBatch = value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value);
-        answers = new Answers(isBatch ? Batch.count(value) : 0);
         applying = this;
         long before = applier.calls();
         applier.deliver(at, value);
@@ -222,7 +219,7 @@ public final class MachineSide {
       if (after != null) {
         state = after;
         calls.applied(at);
-        answers.passTo(callers);
+        answers.forEach(Runnable::run);
         tasks.forEach(Runnable::run);
         listeners.forEach(listener -> listener.applied(commands, usedNanos));
       }
@@ -232,17 +229,17 @@ public final class MachineSide {
   private final class ToInstance implements Applier.Callers {
     @Override
     public void opened(long nonce, long session) {
-      applying.answers.opened(nonce, session);
+      applying.answers.add(() -> callers.opened(nonce, session));
     }
 
     @Override
-    public void answered(long session, long sequence, Outcome outcome) {
-      applying.answers.answered(session, sequence, outcome);
+    public void answered(long session, long sequence, List<Outcome> outcomes) {
+      applying.answers.add(() -> callers.answered(session, sequence, outcomes));
     }
 
     @Override
     public void expired(long session) {
-      applying.answers.expired(session);
+      applying.answers.add(() -> callers.expired(session));
     }
   }
 }

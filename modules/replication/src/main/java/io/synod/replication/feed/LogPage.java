@@ -1,13 +1,12 @@
 package io.synod.replication.feed;
 
-import io.synod.api.broadcast.Batch;
 import io.synod.api.effect.AppliedValue;
 import io.synod.api.log.AppliedCommand;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.model.LogPoint;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogDigests;
-import io.synod.replication.log.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -47,7 +46,8 @@ final class LogPage {
     nextEvent = 0;
     searchedBytes += applied.size();
     if (!applied.commands().isEmpty()) {
-      Batch.forEach(applied.value(), (index, entry) -> add(applied, index, entry));
+      CommandRun.forEach(
+          applied.value(), (index, session, sequence, payload) -> add(applied, index, payload));
     }
     if (room >= 0) {
       next = position(applied.point(), Position.END);
@@ -74,12 +74,11 @@ final class LogPage {
         + " which may have been created again since. Begin again with a copy of the state");
   }
 
-  private void add(AppliedValue applied, int index, ByteBuffer entry) {
+  private void add(AppliedValue applied, int index, ByteBuffer payload) {
     boolean known = applied.instance().equals(after.instance()) && index <= after.index();
     if (room < 0 || known || !applied.commands().get(index)) {
       return;
     }
-    ByteBuffer payload = LogEntry.payload(entry).orElseThrow();
     byte[] bytes = new byte[payload.remaining()];
     payload.get(bytes);
     AppliedCommand command = new AppliedCommand(position(applied.point(), index),

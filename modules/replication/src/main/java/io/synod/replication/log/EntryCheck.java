@@ -32,6 +32,7 @@ public final class EntryCheck {
     }
     return switch (entry.get(at)) {
       case LogEntry.COMMAND -> length >= COMMAND_HEADER && entry.getLong(at + SEQUENCE_AT) > 0;
+      case LogEntry.RUN -> CommandRun.isWellFormed(entry);
       case LogEntry.OPEN -> length == LogEntry.OPEN_LENGTH
           && entry.getLong(at + SESSION_AT + Long.BYTES) > 0
           && entry.getLong(at + APPLIED_AT) >= 0;
@@ -68,6 +69,7 @@ public final class EntryCheck {
       case LogEntry.NOTE -> Feature.NOTES.level();
       case LogEntry.VERIFY -> Feature.STATE_COMPARISON.level();
       case LogEntry.CLUSTER -> Feature.CLUSTER_ID.level();
+      case LogEntry.RUN -> Feature.COMMAND_RUNS.level();
       case LogEntry.GOAL -> Feature.MEMBER_GOALS.level();
       default -> kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
     };

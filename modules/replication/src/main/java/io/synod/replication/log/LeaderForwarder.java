@@ -53,7 +53,7 @@ public final class LeaderForwarder {
   }
 
   private boolean isHeld(byte[] entry) {
-    if (holdsFirstCommand == null || entry[0] != LogEntry.COMMAND) {
+    if (holdsFirstCommand == null || !LogEntry.hasCommands(entry)) {
       return false;
     } else if (holdsFirstCommand.getAsBoolean()) {
       return true;
@@ -120,7 +120,7 @@ public final class LeaderForwarder {
   public void onForward(NodeId from, Forward forward, Predicate<byte[]> hasRoom) {
     boolean refused = false;
     for (byte[] entry : forward.entries()) {
-      if (entry[0] == LogEntry.COMMAND ? !hasRoom.test(entry) : refused) {
+      if (LogEntry.hasCommands(entry) ? !hasRoom.test(entry) : refused) {
         if (!refused) {
           context.effects().sendNow(from, new ForwardRefused(leader, true));
         }

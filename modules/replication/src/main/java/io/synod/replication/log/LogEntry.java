@@ -4,7 +4,6 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -23,6 +22,7 @@ import java.util.Optional;
  * verify      a random number, by which the node that has asked recognizes the entry
  * cluster     the id of the cluster; only the first such entry counts
  * goal        a {@link NumberedGoal}
+ * run         a {@link CommandRun}
  * </pre>
  *
  * <p>The client has received all results below {@code answered}.
@@ -40,9 +40,10 @@ public final class LogEntry {
   public static final byte VERIFY = 10;
   public static final byte CLUSTER = 12;
   public static final byte GOAL = 13;
+  public static final byte RUN = 14;
 
-  private static final int SEQUENCE_AT = 1 + Long.BYTES;
-  private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
+  static final int SEQUENCE_AT = 1 + Long.BYTES;
+  public static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
   static final int TOO_LARGE_LENGTH = COMMAND_HEADER + Long.BYTES;
   static final int SKIP_LENGTH = 1 + Long.BYTES + Integer.BYTES;
   static final int FORMAT_LENGTH = 1 + Integer.BYTES;
@@ -56,13 +57,6 @@ public final class LogEntry {
     // Directly after the allocation, so that the JVM does not fill the array with zeros first.
     System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
     ByteBuffer.wrap(entry).put(COMMAND).putLong(session).putLong(sequence).putLong(answered);
-    return entry;
-  }
-
-  /** The same entry of a command with other bytes of the user. */
-  public static byte[] withPayload(byte[] command, byte[] payload) {
-    byte[] entry = Arrays.copyOf(command, COMMAND_HEADER + payload.length);
-    System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
     return entry;
   }
 
@@ -98,12 +92,6 @@ public final class LogEntry {
   /** For a valid entry. */
   public static boolean isWithdrawal(byte[] entry) {
     return entry[0] == TOO_LARGE && ByteBuffer.wrap(entry).getLong(COMMAND_HEADER) == 0;
-  }
-
-  /** Sets the fields that are known only when the command is sent for the first time. */
-  public static void number(byte[] entry, long session, long sequence, long answered) {
-    ByteBuffer.wrap(entry).putLong(1, session).putLong(SEQUENCE_AT, sequence)
-        .putLong(SEQUENCE_AT + Long.BYTES, answered);
   }
 
   /**
@@ -173,6 +161,15 @@ public final class LogEntry {
 
   public static long session(byte[] command) {
     return ByteBuffer.wrap(command).getLong(1);
+  }
+
+  static long answered(byte[] command) {
+    return ByteBuffer.wrap(command).getLong(SEQUENCE_AT + Long.BYTES);
+  }
+
+  /** Whether a valid entry has one or more commands of a user. */
+  public static boolean hasCommands(byte[] entry) {
+    return entry[0] == COMMAND || entry[0] == RUN;
   }
 
   public static long sequence(byte[] command) {

@@ -76,7 +76,7 @@ public final class Throttle {
     return Math.max(1, (long) (BACKLOG_NANOS / commandNanos() / Math.max(1, replicas.getAsInt())));
   }
 
-  /** Called before {@link #hasRoom} and {@link #isTooLate}, once for many commands. */
+  /** Called before {@link #room} and {@link #isTooLate}, once for many commands. */
   public void review() {
     long now = context.clock().nanos();
     long lag = calls.lagNanos();
@@ -91,9 +91,9 @@ public final class Throttle {
         DECISION_NANOS + (long) (RESERVE * (lag + (outstanding + 1) * commandNanos())));
   }
 
-  /** Whether another command may enter the log. */
-  public boolean hasRoom() {
-    return outstanding < limit && outstandingBytes < byteLimit;
+  /** How many more commands may enter the log, unless they are large. */
+  public long room() {
+    return outstandingBytes < byteLimit ? limit - outstanding : 0;
   }
 
   private long mostBytes() {

@@ -25,11 +25,11 @@ public final class Admission {
   }
 
   /** Returns that command, which is not sent before the state machine has seen these bytes. */
-  PendingCommands.Pending of(PendingCommands.Pending pending, byte[] command) {
+  Pending of(Pending pending, byte[] command) {
     if (!calls.overrides(Hook.ADMIT)) {
       return pending;
     }
-    pending.awaitAdmission();
+    pending.stage = Pending.Stage.NEW;
     boolean isNew = open == null || open.waiting.size() == MOST_IN_CALL;
     open = isNew ? new Commands() : open;
     open.waiting.add(pending);
@@ -41,7 +41,7 @@ public final class Admission {
   }
 
   private final class Commands extends Call {
-    private final List<PendingCommands.Pending> waiting = new ArrayList<>();
+    private final List<Pending> waiting = new ArrayList<>();
     private final List<byte[]> bytes = new ArrayList<>();
     private final List<byte[]> admitted = new ArrayList<>();
 
@@ -68,14 +68,14 @@ public final class Admission {
     @Override
     protected void end(long usedNanos) {
       for (int i = 0; i < waiting.size(); i++) {
-        waiting.get(i).admitted(admitted.get(i) == bytes.get(i) ? null : admitted.get(i));
+        waiting.get(i).admitted(admitted.get(i));
       }
     }
 
     /** Then all of its commands have timed out. */
     @Override
     protected OptionalLong deadline() {
-      return OptionalLong.of(waiting.get(waiting.size() - 1).deadlineNanos());
+      return OptionalLong.of(waiting.get(waiting.size() - 1).deadlineNanos);
     }
 
     @Override

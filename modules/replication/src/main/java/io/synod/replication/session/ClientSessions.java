@@ -5,7 +5,6 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LogEntry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class ClientSessions {
       waiting--;
     }
 
-    void add(PendingCommands.Pending command) {
+    void add(Pending command) {
       waiting++;
       pendingCommands.add(command);
       count();
@@ -107,9 +106,8 @@ public final class ClientSessions {
       }
       if (!answeredFromTable(client, sequence)) {
         byte[] command = run.commands().get(i);
-        client.add(intake.admission().of(new PendingCommands.Pending(sequence,
-            LogEntry.command(run.session(), sequence, run.answered(), command), deadlineNanos,
-            client), command));
+        client.add(intake.admission().of(
+            new Pending(sequence, run.answered(), command, deadlineNanos, client), command));
       }
     }
     if (intake.forwarder().open() && !isQueueing) {
@@ -128,8 +126,8 @@ public final class ClientSessions {
     Attached client = attach(new Run(session, sequence, answered, List.of()), listener);
     client.withdraws = true;
     if (!answeredFromTable(client, sequence)) {
-      client.add(new PendingCommands.Pending(
-          sequence, LogEntry.withdrawal(session, sequence, answered), deadlineNanos, client));
+      client.add(
+          new Pending(sequence, answered, new byte[0], deadlineNanos, client).withdraw(session));
       client.pendingCommands.sendPending();
     }
   }
@@ -172,13 +170,13 @@ public final class ClientSessions {
     return sessions.now().map(table -> table.get(session));
   }
 
-  /** Returns whether the command was waiting here. */
-  public boolean answered(long session, long sequence, Outcome outcome) {
+  /** Returns whether one of the commands was waiting here. */
+  public boolean answered(long session, long sequence, List<Outcome> outcomes) {
     if (attached.isEmpty()) {
       return false; // the usual case at a follower
     }
     Attached client = attached.get(session);
-    return client != null && client.pendingCommands.answered(sequence, outcome);
+    return client != null && client.pendingCommands.answered(sequence, outcomes);
   }
 
   /** The table comes from a snapshot now. */

@@ -6,7 +6,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.replication.log.LogEntry;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -81,11 +81,10 @@ public final class OwnSession {
     });
   }
 
-  private PendingCommands.Pending unnumbered(byte[] command, Consumer<Outcome> then) {
+  private Pending unnumbered(byte[] command, Consumer<Outcome> then) {
     deadline = deadline.isPresent() ? deadline : OptionalLong.of(deadline());
-    return intake.admission().of(new PendingCommands.Pending(0,
-        LogEntry.command(NO_SESSION, 0, 0, command), deadline.getAsLong(),
-        new Waiter(then, intake)), command);
+    return intake.admission().of(
+        new Pending(0, 0, command, deadline.getAsLong(), new Waiter(then, intake)), command);
   }
 
   private long deadline() {
@@ -141,9 +140,9 @@ public final class OwnSession {
     commands.expireDeadlines(now);
   }
 
-  /** Returns whether the command was waiting here. */
-  public boolean answered(long session, long sequence, Outcome outcome) {
-    return session == number && commands.answered(sequence, outcome);
+  /** Returns whether one of the commands was waiting here. */
+  public boolean answered(long session, long sequence, List<Outcome> outcomes) {
+    return session == number && commands.answered(sequence, outcomes);
   }
 
   /** The table comes from a snapshot now. */

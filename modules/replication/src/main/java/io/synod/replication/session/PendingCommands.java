@@ -1,10 +1,12 @@
 package io.synod.replication.session;
 
+import io.synod.api.broadcast.TotalOrderBroadcast.RunLimit;
 import io.synod.api.format.Feature;
 import io.synod.api.replication.Outcome;
 import io.synod.peers.retransmission.Retransmission;
-import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.machine.Throttle;
+import io.synod.replication.session.Pending.Stage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -14,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The commands of one session that this node has accepted and that are not decided yet, in order.
- * They enter the log as the {@link Throttle} allows. If sent commands are not decided for some
- * time, all of them are sent again.
+ * They enter the log as the {@link Throttle} allows, and those that wait together as one {@link
+ * CommandRun}. If sent commands are not decided for some time, all of them are sent again.
  */
 public final class PendingCommands {
   private final ArrayDeque<Pending> sent = new ArrayDeque<>();
@@ -40,57 +42,6 @@ public final class PendingCommands {
      * There was no answer in time; {@code sent} tells whether the command may still take effect.
      */
     void timedOut(long sequence, boolean sent);
-  }
-
-  /**
-   * One command. In this node's own session, the sequence is 0 until the command is sent for the
-   * first time; a client numbers its commands itself.
-   */
-  public static final class Pending {
-    private final int size;
-    private final long deadlineNanos;
-    private byte[] entry;
-    private Stage stage = Stage.ADMITTED;
-    private long sequence;
-    private Waiter waiter;
-    /** Null for the usual one. */
-    private Route route;
-
-    public Pending(long sequence, byte[] entry, long deadlineNanos, Waiter waiter) {
-      this.sequence = sequence;
-      this.entry = entry;
-      this.size = entry.length;
-      this.deadlineNanos = deadlineNanos;
-      this.waiter = waiter;
-    }
-
-    Pending by(Route other) {
-      route = other;
-      return this;
-    }
-
-    long deadlineNanos() {
-      return deadlineNanos;
-    }
-
-    void awaitAdmission() {
-      stage = Stage.NEW;
-    }
-
-    /** {@code other} is null if the bytes stay. */
-    void admitted(byte[] other) {
-      stage = Stage.ADMITTED;
-      entry = other == null ? entry : LogEntry.withPayload(entry, other);
-    }
-  }
-
-  private enum Stage {
-    NEW,
-    ADMITTED,
-    /** It counts for the throttle. */
-    ENTERED,
-    /** A client's command was too late. Its withdrawal keeps the session free of gaps. */
-    WITHDRAWN
   }
 
   /** The way of a command that does not go to whichever node leads. */
@@ -169,20 +120,58 @@ public final class PendingCommands {
       if (pending.stage == Stage.ADMITTED && !enter(pending)) {
         continue;
       }
-      if (pending.route == null ? !intake.forwarder().offer(pending.entry)
-          : !pending.route.send(pending.entry)) {
+      if (!sendFrom(pending)) {
         break;
       }
-      sent.add(unsent.poll());
     }
     if (!sent.isEmpty()) {
       retransmission.start();
     }
   }
 
+  /** The others of a run enter only if it is accepted, so that they can still be rejected. */
+  private boolean sendFrom(Pending first) {
+    List<byte[]> run = unsent.size() > 1 ? nextRun() : List.of();
+    byte[] entry = run.size() < 2 ? first.alone(session.getAsLong())
+        : CommandRun.of(session.getAsLong(), first.sequence, first.answered, run);
+    if (first.route == null ? !intake.forwarder().offer(entry) : !first.route.send(entry)) {
+      return false;
+    }
+    sent.add(unsent.remove());
+    for (int i = 1; i < run.size(); i++) {
+      Pending next = unsent.remove();
+      if (next.stage == Stage.ADMITTED) {
+        markEntered(next);
+      }
+      sent.add(next);
+    }
+    return true;
+  }
+
+  /** The payloads of as many of the first unsent commands as may share an entry. */
+  private List<byte[]> nextRun() {
+    RunLimit limit = intake.runLimit();
+    int most = Math.min(unsent.size(), limit.commands());
+    List<byte[]> run = new ArrayList<>(most);
+    long size = CommandRun.HEADER;
+    long room = intake.throttle().room();
+    for (Pending next : unsent) {
+      byte[] payload = next.forRun();
+      boolean mayGo = next.stage == Stage.ENTERED || next.stage == Stage.ADMITTED && room-- > 0
+          && !intake.throttle().isTooLate(next.deadlineNanos);
+      if (payload == null || !mayGo || run.size() == most
+          || size + CommandRun.sizeOf(payload) > limit.bytes()) {
+        break;
+      }
+      size += CommandRun.sizeOf(payload);
+      run.add(payload);
+    }
+    return run;
+  }
+
   private boolean mayEnter(Pending pending) {
     return pending.stage == Stage.ADMITTED
-        ? intake.throttle().hasRoom() && (pending.route == null || pending.route.isOpen())
+        ? intake.throttle().room() > 0 && (pending.route == null || pending.route.isOpen())
         : pending.stage != Stage.NEW;
   }
 
@@ -195,17 +184,20 @@ public final class PendingCommands {
       timeOut(pending);
       return false;
     } else if (isLate && Feature.WITHDRAWALS.isIn(intake.level().getAsInt())) {
-      pending.entry = LogEntry.withdrawal(pending.entry);
-      pending.stage = Stage.WITHDRAWN;
-      return true;
-    } else if (pending.sequence == 0) {
+      pending.withdraw(session.getAsLong()).stage = Stage.WITHDRAWN;
+    } else {
+      markEntered(pending);
+    }
+    return true;
+  }
+
+  private void markEntered(Pending pending) {
+    if (pending.sequence == 0) {
       pending.sequence = ++last;
-      long first = sent.isEmpty() ? pending.sequence : sent.peek().sequence;
-      LogEntry.number(pending.entry, session.getAsLong(), pending.sequence, first);
+      pending.answered = sent.isEmpty() ? pending.sequence : sent.peek().sequence;
     }
     pending.stage = Stage.ENTERED;
     intake.throttle().entered(pending.size);
-    return true;
   }
 
   /** Puts all commands that were sent but not decided back at the front of the queue. */
@@ -223,8 +215,21 @@ public final class PendingCommands {
     }
   }
 
-  /** The log has decided a command of this session. Called for each command in order. */
-  boolean answered(long sequence, Outcome outcome) {
+  /** The log has decided commands of this session. Returns whether one of them was waiting. */
+  boolean answered(long sequence, List<Outcome> outcomes) {
+    boolean wasWaiting = false;
+    for (int i = 0; i < outcomes.size(); i++) {
+      wasWaiting |= answered(sequence + i, outcomes.get(i));
+    }
+    if (wasWaiting && isEmpty()) {
+      retransmission.stop();
+    } else if (wasWaiting) {
+      retransmission.answered();
+    }
+    return wasWaiting;
+  }
+
+  private boolean answered(long sequence, Outcome outcome) {
     ArrayDeque<Pending> queue = sent.isEmpty() ? unsent : sent;
     Pending head = queue.peek();
     if (head == null || head.sequence != sequence) {
@@ -235,11 +240,6 @@ public final class PendingCommands {
     if (head.stage == Stage.ENTERED) {
       intake.throttle().answered(head.size);
     }
-    if (isEmpty()) {
-      retransmission.stop();
-    } else {
-      retransmission.answered();
-    }
     if (head.waiter != null) {
       head.waiter.answered(sequence, outcome);
     }
@@ -248,12 +248,7 @@ public final class PendingCommands {
 
   /** Answers the commands that a snapshot contains, so that they need not be sent again. */
   void restored(Session state) {
-    long sequence = firstSequence();
-    for (Outcome outcome : state.keptFrom(sequence)) {
-      if (!answered(sequence++, outcome)) {
-        return;
-      }
-    }
+    answered(firstSequence(), state.keptFrom(firstSequence()));
   }
 
   /**
@@ -307,9 +302,7 @@ public final class PendingCommands {
       } else if (pending.waiter != null && pending.sequence == 0) {
         add(pending);
       } else if (pending.waiter != null) {
-        // A copy, because the entry with the old number may still wait in a queue.
-        add(new Pending(0, pending.entry.clone(), pending.deadlineNanos, pending.waiter)
-            .by(pending.route));
+        add(pending.unnumbered());
       }
     }
     unknown.forEach(pending -> pending.waiter.expired(pending.sequence));

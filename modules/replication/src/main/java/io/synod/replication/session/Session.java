@@ -73,9 +73,14 @@ public final class Session {
     return kept;
   }
 
+  /** The answers from this command on are kept, if it is decided. */
+  public long firstKept() {
+    return last - kept + 1;
+  }
+
   /** The answer to an earlier command, or null if it was deleted because the client has it. */
   public Outcome kept(long sequence) {
-    long first = last - kept + 1;
+    long first = firstKept();
     if (sequence < first || sequence > last) {
       return null;
     }
@@ -91,16 +96,16 @@ public final class Session {
 
   /** The kept answers from that command on, in order; none if that one's is not kept. */
   List<Outcome> keptFrom(long sequence) {
-    long first = last - kept + 1;
+    long first = firstKept();
     return sequence < first ? List.of()
         : runs.stream().flatMap(run -> run.outcomes().stream()).skip(sequence - first).toList();
   }
 
   /** The client has received all answers below this one. */
   public void answered(long below) {
-    while (kept > 0 && last - kept + 1 < below) {
+    while (kept > 0 && firstKept() < below) {
       ResultCache.Run oldest = runs.getFirst();
-      int answers = (int) Math.min(oldest.size(), below - (last - kept + 1));
+      int answers = (int) Math.min(oldest.size(), below - firstKept());
       all.remove(oldest, answers);
       kept -= answers;
       if (oldest.size() == 0) {

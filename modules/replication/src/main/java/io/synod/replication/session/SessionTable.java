@@ -102,7 +102,7 @@ public final class SessionTable {
    */
   public void limitResults(InstanceId instance, long bytes) {
     answers.limit(bytes);
-    if (answers.count() > MAX_ANSWERS) {
+    while (answers.count() > MAX_ANSWERS) {
       Session largest = Collections.max(byNumber.values(), BY_ANSWERS);
       close(instance, largest);
       byNumber.remove(largest.number());

@@ -10,6 +10,7 @@ import io.synod.api.broadcast.Batch;
 import io.synod.api.format.Feature;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Reconfigure;
@@ -19,6 +20,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
@@ -36,6 +38,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +62,10 @@ class ApplierTest {
       }
 
       @Override
-      public void answered(long session, long sequence, Outcome outcome) {
-        reported.add(session + "/" + sequence + " " + text(outcome));
+      public void answered(long session, long first, List<Outcome> outcomes) {
+        for (int i = 0; i < outcomes.size(); i++) {
+          reported.add(session + "/" + (first + i) + " " + text(outcomes.get(i)));
+        }
       }
 
       @Override
@@ -95,6 +100,53 @@ class ApplierTest {
     deliver(200, command(1, 1, "a"), command(1, 2, "b"));
     assertThat(machine.history()).isEqualTo("a@2/200 b@2/200 ");
     assertThat(reported()).containsExactly("opened 55 as 1", "1/1 at 2 a#1", "1/2 at 2 b#2");
+  }
+
+  private static byte[] run(long session, long sequence, long answered, String... texts) {
+    return CommandRun.of(
+        session, sequence, answered, Stream.of(texts).map(text -> bytes(text)).toList());
+  }
+
+  @Test
+  void eachCommandOfOverlappingRunsTakesEffectOnceAndHasItsOwnOutcome() {
+    deliver(100, LogEntry.format(Feature.COMMAND_RUNS.level()), open(55, 1));
+    deliver(200, run(1, 1, 0, "a", "b"), run(1, 4, 0, "after a gap", "e"));
+    reported();
+    deliver(300, run(1, 1, 2, "a", "b", "c", "d"));
+
+    assertThat(machine.history()).isEqualTo("a@2/200 b@2/200 c@3/300 d@3/300 ");
+    assertThat(reported()).containsExactly("1/2 at 2 b#2", "1/3 at 3 c#3", "1/4 at 3 d#4");
+  }
+
+  @Test
+  void aRunHasNoEffectBelowItsLevelOrIfItIsCutShort() {
+    byte[] run = run(1, 1, 0, "a", "b");
+    deliver(100, LogEntry.format(Feature.COMMAND_RUNS.level() - 1), open(55, 1), run);
+    deliver(200, LogEntry.format(Feature.COMMAND_RUNS.level()));
+    for (int length = 0; length < run.length; length++) {
+      deliver(300, Arrays.copyOf(run, length));
+    }
+    assertThat(machine.history()).isEmpty();
+  }
+
+  @Test
+  void theCommandsOfRunsHaveThePositionsAtWhichOthersFindThem() {
+    List<String> applied = new ArrayList<>();
+    applier = applier(new ListMachine() {
+      @Override
+      public byte[] apply(Context context, ByteBuffer command) {
+        applied.add(context.index() + "" + (char) command.order(ByteOrder.LITTLE_ENDIAN).get());
+        return bytes("");
+      }
+    });
+    Value batch = Batch.encode(100, List.of(LogEntry.format(Feature.COMMAND_RUNS.level()),
+        open(55, 1), run(1, 1, 0, "a", "b"), command(1, 3, "c"), run(1, 4, 0, "d", "e")));
+    applier.deliver(InstanceId.of(1), batch);
+    List<String> found = new ArrayList<>();
+    CommandRun.forEach(
+        batch, (at, session, sequence, command) -> found.add(at + "" + (char) command.get()));
+
+    assertThat(applied).containsExactly("2a", "3b", "4c", "5d", "6e").isEqualTo(found);
   }
 
   /** Reads numbers with the low bits first, and tries to change the command. */

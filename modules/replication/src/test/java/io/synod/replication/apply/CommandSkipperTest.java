@@ -86,8 +86,8 @@ class CommandSkipperTest {
     public void opened(long nonce, long session) {}
 
     @Override
-    public void answered(long session, long sequence, Outcome outcome) {
-      reported.add(sequence + " " + text(outcome));
+    public void answered(long session, long sequence, List<Outcome> outcomes) {
+      reported.add(sequence + " " + text(outcomes.get(0)));
     }
 
     @Override

@@ -21,7 +21,7 @@ class ThrottleTest {
   private int fill() {
     throttle.review();
     int entered = 0;
-    for (; throttle.hasRoom(); entered++) {
+    for (; throttle.room() > 0; entered++) {
       throttle.entered(size);
     }
     return entered;

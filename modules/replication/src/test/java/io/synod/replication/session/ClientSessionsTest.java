@@ -89,7 +89,7 @@ class ClientSessionsTest {
   private void apply(long sequence) {
     Outcome outcome = applied(sequence + 10, "r" + sequence);
     table.get(session).answer(outcome);
-    clients.answered(session, sequence, outcome);
+    clients.answered(session, sequence, List.of(outcome));
   }
 
   private List<String> reported() {
@@ -210,7 +210,7 @@ class ClientSessionsTest {
     queueing.submit(new ClientSessions.Run(session, 2, 0, List.of(large)), DEADLINE + 2, listener);
     assertThat(broadcasted()).containsExactly(1L);
 
-    queueing.answered(session, 1, applied(10, ""));
+    queueing.answered(session, 1, List.of(applied(10, "")));
     queueing.sendPending();
 
     assertThat(broadcasted()).containsExactly(5L);

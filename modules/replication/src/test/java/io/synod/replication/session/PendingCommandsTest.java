@@ -62,10 +62,9 @@ class PendingCommandsTest {
   }
 
   private void add(long sequence, String tag, long deadlineMillis) {
-    byte[] entry = LogEntry.command(session, sequence, 0, bytes(tag));
     long deadline = deadlineMillis * 1_000_000;
     pendingCommands.add(
-        new PendingCommands.Pending(sequence, entry, deadline, new PendingCommands.Waiter() {
+        new Pending(sequence, 0, bytes(tag), deadline, new PendingCommands.Waiter() {
       @Override
       public void answered(long number, Outcome outcome) {
         reported.add(tag + " applied as " + number + " at "
@@ -102,7 +101,7 @@ class PendingCommandsTest {
     assertThat(sent).isEmpty();
     pendingCommands.sendPending();
     assertThat(sent).containsExactly("4/1 answered<1 a", "4/2 answered<1 b", "4/3 answered<1 c");
-    assertThat(pendingCommands.answered(1, applied(7, "x"))).isTrue();
+    assertThat(pendingCommands.answered(1, List.of(applied(7, "x")))).isTrue();
     assertThat(reported).containsExactly("a applied as 1 at 7");
     sent.clear();
     add("d", 1000);
@@ -131,7 +130,7 @@ class PendingCommandsTest {
     harness.advance(10);
     assertThat(take(sent)).isEqualTo(first);
     harness.advance(15);
-    pendingCommands.answered(1, applied(7, "x"));
+    pendingCommands.answered(1, List.of(applied(7, "x")));
     harness.advance(5);
     assertThat(sent).as("an answer is no silence").isEmpty();
     harness.advance(5);
@@ -142,12 +141,12 @@ class PendingCommandsTest {
   void anAnswerIsAcceptedOnlyForTheNextCommand() {
     three();
     pendingCommands.sendPending();
-    assertThat(pendingCommands.answered(2, applied(7, "x"))).isFalse();
+    assertThat(pendingCommands.answered(2, List.of(applied(7, "x")))).isFalse();
     assertThat(reported).isEmpty();
     pendingCommands.rewind();
-    assertThat(pendingCommands.answered(1, applied(7, "x"))).as("also while it waits to go again")
+    assertThat(pendingCommands.answered(1, List.of(applied(7, "x")))).as("also while it waits to go again")
         .isTrue();
-    assertThat(pendingCommands.answered(1, applied(7, "x"))).as("a copy").isFalse();
+    assertThat(pendingCommands.answered(1, List.of(applied(7, "x")))).as("a copy").isFalse();
   }
 
   @Test
@@ -155,7 +154,7 @@ class PendingCommandsTest {
     add("a", 1000);
     pendingCommands.sendPending();
     assertThat(harness.timers()).isEqualTo(1);
-    pendingCommands.answered(1, applied(7, "x"));
+    pendingCommands.answered(1, List.of(applied(7, "x")));
     assertThat(pendingCommands.isEmpty()).isTrue();
     assertThat(harness.timers()).isZero();
   }
@@ -178,8 +177,8 @@ class PendingCommandsTest {
     pendingCommands.rewind();
     pendingCommands.sendPending();
     assertThat(sent).containsExactly("4/1 answered<1 a", "4/2 answered<1 b");
-    pendingCommands.answered(1, applied(3, "x"));
-    pendingCommands.answered(2, applied(3, "x"));
+    pendingCommands.answered(1, List.of(applied(3, "x")));
+    pendingCommands.answered(2, List.of(applied(3, "x")));
     assertThat(reported).as("too late to tell").isEmpty();
   }
 
@@ -221,7 +220,7 @@ class PendingCommandsTest {
     assertThat(pendingCommands.firstSequence()).isEqualTo(5);
     pendingCommands.sendPending();
     assertThat(sent).containsExactly("4/5 answered<0 a", "4/6 answered<0 b");
-    pendingCommands.answered(5, applied(1, "x"));
+    pendingCommands.answered(5, List.of(applied(1, "x")));
     assertThat(pendingCommands.firstSequence()).isEqualTo(6);
     assertThat(pendingCommands.nextSequence()).isEqualTo(7);
     assertThat(pendingCommands.drop()).isEqualTo(1);

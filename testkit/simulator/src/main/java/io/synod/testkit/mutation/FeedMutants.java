@@ -8,7 +8,7 @@ import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.ReplicatedStateMachine.LogReader;
-import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.CommandRun;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.decorator.ForwardingSnapshots;
 import io.synod.testkit.simulator.Alteration;
@@ -74,8 +74,8 @@ final class FeedMutants {
       @Override
       public void append(AppliedValue applied) {
         if (Batch.isWellFormed(applied.value())) {
-          Batch.forEach(applied.value(),
-              (index, entry) -> applied.commands().set(index, entry.get() == LogEntry.COMMAND));
+          CommandRun.forEach(applied.value(),
+              (index, session, sequence, command) -> applied.commands().set(index));
         }
       }
     };

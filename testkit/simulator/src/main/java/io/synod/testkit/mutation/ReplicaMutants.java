@@ -10,6 +10,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.CommandRun;
 import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.simulator.NodeParts;
@@ -153,18 +154,11 @@ final class ReplicaMutants {
       inner.accept(event);
       if (event instanceof Delivered e && e.value().kind() == Value.Kind.BATCH) {
         At now = new At(e.instance(), Batch.timeMillis(e.value()));
-        Batch.forEach(e.value(), (index, entry) -> again(now, entry));
-      }
-    }
-
-    /**
-     * An entry consists of a kind (0 for commands), session, sequence, answered, and the command.
-     */
-    private void again(At now, ByteBuffer entry) {
-      boolean copy = entry.get() == 0 && !seen.add(new Numbered(entry.getLong(), entry.getLong()));
-      if (copy) {
-        entry.getLong();
-        machine.apply(now, entry);
+        CommandRun.forEach(e.value(), (index, session, sequence, command) -> {
+          if (!seen.add(new Numbered(session, sequence))) {
+            machine.apply(now, command);
+          }
+        });
       }
     }
   }
