@@ -8,9 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects code that does not return: its thread checks the progress of each piece of work once a
- * second. It counts these checks and not the time, so that a process that was suspended does not
- * seem to hang.
+ * Detects code that does not return: its thread checks the progress of each watched piece of work
+ * once a second. It counts these checks and not the time, so that a process that was suspended does
+ * not seem to hang.
  */
 public final class Watchdog implements AutoCloseable {
   private static final Duration LOOK = Duration.ofSeconds(1);
@@ -52,9 +52,14 @@ public final class Watchdog implements AutoCloseable {
 
   /** The last observed state of a piece of work; used on the watchdog's thread only. */
   private static final class Seen {
+    private final boolean untilIdle;
     private long step;
     private int looks;
     private int nextReport = FIRST_REPORT;
+
+    Seen(boolean untilIdle) {
+      this.untilIdle = untilIdle;
+    }
   }
 
   /** Starts the thread, which gets this name. */
@@ -71,7 +76,17 @@ public final class Watchdog implements AutoCloseable {
 
   /** Starts to watch this work. */
   public void add(Work work) {
-    works.put(work, new Seen());
+    works.put(work, new Seen(false));
+  }
+
+  /**
+   * Watches this work until a check finds it idle, so that thousands of idle ones cost nothing.
+   * Call it in each step, when {@link Work#thread} names the thread.
+   */
+  public void whileBusy(Work work) {
+    if (!works.containsKey(work)) {
+      works.put(work, new Seen(true));
+    }
   }
 
   /** Stops watching this work. */
@@ -109,12 +124,23 @@ public final class Watchdog implements AutoCloseable {
       seen.step = step;
       seen.looks = 0;
       seen.nextReport = FIRST_REPORT;
+      if (thread == null && seen.untilIdle) {
+        forgetUnlessBusy(work);
+      }
       return;
     }
     seen.looks++;
     if (seen.looks == seen.nextReport) {
       seen.nextReport *= 2;
       work.stuck(seen.looks * TimeUnit.NANOSECONDS.toMillis(lookNanos) / 1000, new Stack(thread));
+    }
+  }
+
+  /** A step that has just begun may have found itself still watched. */
+  private void forgetUnlessBusy(Work work) {
+    works.remove(work);
+    if (work.thread() != null) {
+      whileBusy(work);
     }
   }
 

@@ -126,6 +126,10 @@ final class LocalReplica implements ReplicaPlan.Link {
     return hasState;
   }
 
+  boolean works() {
+    return !isWaiting() && lastReport().health().isReady();
+  }
+
   boolean isWaiting() {
     return stage instanceof Waiting;
   }

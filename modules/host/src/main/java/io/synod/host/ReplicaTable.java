@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The replicas of this host. Only the directory adds and removes them; no message does. They are
@@ -49,6 +51,10 @@ final class ReplicaTable {
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
   private final Set<LocalReplica> unresolved = new LinkedHashSet<>();
   private final Set<LocalReplica> withoutSpace = new LinkedHashSet<>();
+  /** Those that may have begun or ceased to work since they were last found at rest. */
+  private final Set<LocalReplica> unsettled = new LinkedHashSet<>();
+  /** The numbers of the copies that an earlier directory of this host had, by group. */
+  private final Map<String, List<Long>> lost = new TreeMap<>();
   /** The last level that the replicas have been told, or are about to be. */
   private int level;
 
@@ -77,6 +83,10 @@ final class ReplicaTable {
   void changed(GroupEntry group) {
     List<Copy> own = group.layout().all().stream()
         .filter(copy -> copy.isIn(context.self(), context.profile().store())).toList();
+    List<Long> gone = group.layout().all().stream()
+        .filter(copy -> copy.host().equals(context.self()) && !own.contains(copy))
+        .map(Copy::number).toList();
+    lost.compute(group.id().name(), (name, old) -> gone.isEmpty() ? null : gone);
     for (LocalReplica replica : of(group.id().name())) {
       if (own.stream().noneMatch(copy -> copy.number() == replica.copy().number())) {
         retire(replica);
@@ -89,6 +99,7 @@ final class ReplicaTable {
               ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW));
       replica.assign(group);
       now.add(replica);
+      unsettled.add(replica);
       if (group.isMaster() || group.shape().resolved().isPresent()) {
         unresolved.remove(replica);
       } else {
@@ -153,8 +164,17 @@ final class ReplicaTable {
     return byNumber.values();
   }
 
+  /** The numbers of the copies here that do not work. It does not look at those that rest. */
+  List<Long> notWorking() {
+    unsettled.removeIf(replica -> !byNumber.containsKey(replica.copy().number())
+        || replica.works() && replica.lastReport().resting());
+    return Stream.concat(lost.values().stream().flatMap(List::stream), unsettled.stream()
+        .filter(replica -> !replica.works()).map(replica -> replica.copy().number())).toList();
+  }
+
   /** Starts the replica now, if it may and has not been. Returns its loop if it runs. */
   Optional<HostContext.Running> need(LocalReplica replica) {
+    unsettled.add(replica);
     if (replica.isWaiting() && mayStart(replica)) {
       long number = replica.copy().number();
       boolean fresh = !records.created().containsKey(number);
@@ -189,6 +209,7 @@ final class ReplicaTable {
   }
 
   void reported(LocalReplica replica) {
+    unsettled.add(replica);
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
       long nanos = context.clock().nanos() - startedAt.remove(replica);
       if (context.environment().isBusy()) {

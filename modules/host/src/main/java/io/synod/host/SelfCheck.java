@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * reports.
  */
 final class SelfCheck {
-  /** A check looks at all groups. */
+  /** While a replica is unfit, a check looks at all groups. */
   private static final long PAUSE_PER_GROUP_NANOS = Duration.ofMillis(1).toNanos() / 2;
   private static final ReplicaReport WORKING =
       new ReplicaReport(ReplicaReport.State.FOLLOWING, false, Health.GOOD);
@@ -80,15 +80,9 @@ final class SelfCheck {
   private List<Long> findUnfit(long now) {
     Map<Long, Long> before = troubled;
     troubled = new TreeMap<>();
-    copies().filter(copy -> copy.host().equals(context.self())).map(Copy::number)
-        .filter(number -> replicas.numbered(number).filter(SelfCheck::works).isEmpty())
-        .forEach(number -> troubled.put(number, before.getOrDefault(number, now)));
+    replicas.notWorking().forEach(number -> troubled.put(number, before.getOrDefault(number, now)));
     return troubled.keySet().stream().filter(number -> now - troubled.get(number)
         >= replicas.numbered(number).map(SelfCheck::graceNanos).orElse(0L)).toList();
-  }
-
-  private static boolean works(LocalReplica replica) {
-    return !replica.isWaiting() && replica.lastReport().health().isReady();
   }
 
   /** Clients should not move because of an election, or while a new group finds together. */

@@ -28,7 +28,10 @@ public final class LogBudget {
   private long disk;
   /** The memory at the last review. Each turn of each log asks for it. */
   private volatile long heap;
-  private volatile boolean hasNewLogs;
+  /** The most since the last renewal, and the fewest logs. */
+  private long largestHeap;
+  private long largestDisk;
+  private int fewestLogs;
 
   /** All logs together have so many bytes in the heap, and in the journal. */
   public LogBudget(LongSupplier memory, long usualMemory, long journal) {
@@ -36,6 +39,8 @@ public final class LogBudget {
     this.journal = journal;
     this.disk = journal;
     this.heap = memory.getAsLong();
+    this.largestHeap = heap;
+    this.largestDisk = disk;
     this.window = usualMemory / WINDOW;
   }
 
@@ -48,34 +53,37 @@ public final class LogBudget {
   public Share join(double least, Runnable shrunk) {
     Share share = new Share(least, shrunk);
     shares.add(share);
-    hasNewLogs = true;
     return share;
   }
 
   /** The disk has so much space for logs now. Also notices less memory, and more logs. */
   public synchronized void review(long diskBytes) {
-    long onDisk = Math.min(journal, diskBytes);
-    // A renewal visits thousands of idle logs, so writes cause one only when they add up.
-    if (onDisk != disk || memory.getAsLong() != heap || hasNewLogs) {
-      renew(onDisk);
+    disk = Math.min(journal, diskBytes);
+    heap = memory.getAsLong();
+    largestDisk = Math.max(largestDisk, disk);
+    largestHeap = Math.max(largestHeap, heap);
+    fewestLogs = Math.min(fewestLogs, shares.size());
+    // A renewal visits thousands of idle logs, so changes cause one only when they add up.
+    if (isLess(disk, largestDisk) || isLess(heap, largestHeap)
+        || isLess(fewestLogs, shares.size())) {
+      renew();
     }
   }
 
-  private synchronized void renewAfterWrites() {
-    renew(disk);
+  private static boolean isLess(long now, long before) {
+    return now < before - before / (STEPS * STEPS);
   }
 
-  private void renew(long onDisk) {
-    hasNewLogs = false;
+  private synchronized void renew() {
     // Older writes fade so that all of them add up to the window.
     double kept = (double) window / (window + written.getAndSet(0));
-    long heapBefore = heap;
-    long diskBefore = disk;
     heap = memory.getAsLong();
-    disk = onDisk;
     for (Share share : shares) {
-      share.renew(kept, Math.max(heap, heapBefore), Math.max(disk, diskBefore));
+      share.renew(kept);
     }
+    largestHeap = heap;
+    largestDisk = disk;
+    fewestLogs = shares.size();
   }
 
   /** The space of one log. */
@@ -98,12 +106,12 @@ public final class LogBudget {
       latest.addAndGet(bytes);
       total.addAndGet(bytes);
       if (written.addAndGet(bytes) >= window / STEPS) {
-        renewAfterWrites();
+        LogBudget.this.renew();
       }
     }
 
-    private void renew(double kept, long largestHeap, long largestDisk) {
-      mostMemory = Math.max(mostMemory, share() * largestHeap);
+    private void renew(double kept) {
+      mostMemory = Math.max(mostMemory, share() * Math.max(heap, largestHeap));
       mostDisk = Math.max(mostDisk, share() * largestDisk);
       latest.updateAndGet(bytes -> (long) (bytes * kept));
       double inHeap = share() * heap;

@@ -66,9 +66,10 @@ class LogBudgetTest {
     logs.get(0).write(10);
     budget.review(JOURNAL);
 
-    Stream<Double> shares = Stream.generate(() -> {
+    Stream<Double> shares = Stream.iterate(JOURNAL, free -> free - 1_000).map(free -> {
       logs.get(1).share.wrote(1_000);
-      budget.review(JOURNAL);
+      memory -= 1_000;
+      budget.review(free);
       return logs.get(0).share.share();
     });
 

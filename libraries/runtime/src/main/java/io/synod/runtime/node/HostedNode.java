@@ -169,7 +169,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** Returns at once. {@code then} runs last, when the replica has closed everything. */
   public void start(Runnable then) {
     Transport network = new ReplicaTransport(replica, plan.link(), outlet);
-    threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(this, network, () -> boot(network), failure -> {
       ended(failure.map(cause -> cause instanceof ApplyFailedException failed
           ? failed.in(skipName(plan.group())) : cause));
@@ -251,7 +250,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   private void ended(Optional<Throwable> failure) {
-    threads.callbacks().watchdog().remove(threads.loop());
     budget.leave();
     if (shutdown != null) {
       shutdown.ended(failure);
@@ -267,6 +265,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   @Override
   public boolean begin() {
+    threads.callbacks().watchdog().whileBusy(threads.loop());
     replica.beginTurn();
     return true;
   }

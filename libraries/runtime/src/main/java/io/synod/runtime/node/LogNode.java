@@ -174,8 +174,7 @@ final class LogNode implements NodeKind<Node> {
         new ProcessSpace(capacity, () -> inHost.isEmpty() && output().isDiskSlow());
     certificate.offeredTo(assembled.transport());
     worker = new MachineWorker(config.node().name(), threads.loop(), threads.machine(),
-        machine.overridden(), () -> doing(composer.howToSkip()));
-    threads.callbacks().watchdog().add(worker);
+        threads.callbacks().watchdog(), machine.overridden(), () -> doing(composer.howToSkip()));
     core = new NodeCore(layers, new Surroundings(network, space,
         passives, Optional.of(OwnSettings.of(config, hidden.innermost(), certificate)),
         config.equalAtAllNodes(),

@@ -30,6 +30,7 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private final String name;
   private final EventLoop loop;
   private final Executor threads;
+  private final Watchdog watchdog;
   private final Set<Hook> overridden;
   private final Supplier<String> doing;
   /** Null unless work waits for the end of the turn. */
@@ -44,11 +45,12 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
    *
    * @param doing says on any thread what the state machine does, as a sentence for the log
    */
-  public MachineWorker(String name, EventLoop loop, Executor threads, Set<Hook> overridden,
-      Supplier<String> doing) {
+  public MachineWorker(String name, EventLoop loop, Executor threads, Watchdog watchdog,
+      Set<Hook> overridden, Supplier<String> doing) {
     this.name = name;
     this.loop = loop;
     this.threads = threads;
+    this.watchdog = watchdog;
     this.overridden = overridden;
     this.doing = doing;
   }
@@ -139,6 +141,7 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private void as(Runnable calls) {
     runs++;
     thread = Thread.currentThread();
+    watchdog.whileBusy(this);
     try {
       calls.run();
     } finally {
