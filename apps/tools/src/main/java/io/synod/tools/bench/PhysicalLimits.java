@@ -49,7 +49,8 @@ public final class PhysicalLimits {
     measureReplication(directory, payload);
   }
 
-  private void measureReplication(Path directory, int payload) throws IOException {
+  /** Measures only that once more; blocks. */
+  public void measureReplication(Path directory, int payload) throws IOException {
     try (PlainReplication plain = new PlainReplication(directory, payload)) {
       for (int i = 0; i < REPLICATIONS / fewer; i++) {
         long from = System.nanoTime();

@@ -3,6 +3,7 @@ package io.synod.tools.bench.peers;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.peers.OneSystem.News;
+import io.synod.tools.load.Deployment;
 import io.synod.tools.load.MachineDelays;
 import io.synod.tools.load.Traffic;
 import io.synod.tools.report.Numbers;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -94,6 +96,7 @@ public final class Comparison {
           measureRound(part, system);
         }
       }
+      measureLimits(run);
       Collections.reverse(order); // no system always follows the same one
     }
     if (!delays.slowsEachCommand()) {
@@ -103,6 +106,21 @@ public final class Comparison {
     long alone = Math.round(delays.rateAlone(plan.millis()));
     return results.report().put("machineAlone", alone)
         .line("The state machine alone applies " + Numbers.whole(alone) + " commands/s");
+  }
+
+  /** They say nothing about a load that waits for something else. */
+  private void measureLimits(Run run) throws IOException, InterruptedException {
+    Deployment deployment = plan.deployment();
+    if (delays.slowsEachCommand() || deployment.delayMillis() + deployment.thinkMillis() > 0) {
+      return;
+    }
+    for (Load load : loads) {
+      Optional<LoadLimit> limit = LoadLimit.of(load, plan.durable());
+      if (limit.isPresent()) {
+        run.show(load + ": " + limit.get().description);
+        results.addLimit(load, limit.get().measure(load, run.directory(), plan.millis()));
+      }
+    }
   }
 
   private void measureRound(Run run, String system) throws IOException, InterruptedException {

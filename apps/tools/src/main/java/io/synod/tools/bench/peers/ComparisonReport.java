@@ -26,6 +26,7 @@ public final class ComparisonReport {
   /** A row for each round, by load and system. */
   private final Map<Load, Map<String, List<Row>>> samples = new LinkedHashMap<>();
   private final Map<String, List<Row>> warmUps = new LinkedHashMap<>();
+  private final Map<Load, List<Double>> limits = new LinkedHashMap<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final List<String> failures = new ArrayList<>();
   private final boolean durable;
@@ -48,6 +49,10 @@ public final class ComparisonReport {
     warmUps.computeIfAbsent(system, first -> new ArrayList<>()).add(round);
   }
 
+  void addLimit(Load load, double round) {
+    limits.computeIfAbsent(load, first -> new ArrayList<>()).add(round);
+  }
+
   void leaveOut(String system, String why) {
     leftOut.put(system, why);
   }
@@ -68,6 +73,7 @@ public final class ComparisonReport {
     List<Row> first = new ArrayList<>();
     warmUps.forEach((system, rounds) -> first.add(new Row().put("system", "system", system)
         .put("warmUpSeconds", "first warm-up, s", Math.round(median(rounds, "warmUp")))
+        .put("nearlySeconds", "80 % of its speed after, s", Math.round(median(rounds, "nearly")))
         .put("level", "level", isLevel(rounds))));
     Report report = Report.of(results).put("leftOut", leftOut).put("ratioToBestOther", ratios)
         .put("firstWarmUps", first).put("failures", failures).line("").table(conditions)
@@ -79,6 +85,7 @@ public final class ComparisonReport {
     if (!ratios.isEmpty()) {
       report.line("Synod as a multiple of the best other system:").table(ratios).line("");
     }
+    addLimits(report);
     warn(report);
     drawBars(report);
     drawCurves(report);
@@ -144,6 +151,25 @@ public final class ComparisonReport {
             isLevel(own) && others.values().stream().allMatch(ComparisonReport::isLevel))
         .put("stolenPercent", "stolen %", systems.values().stream()
             .mapToDouble(rounds -> median(rounds, "stolen")).max().orElseThrow()));
+  }
+
+  private void addLimits(Report report) {
+    List<Row> rows = new ArrayList<>();
+    limits.forEach((load, rounds) -> {
+      LoadLimit limit = LoadLimit.of(load, durable).orElseThrow();
+      if (samples.containsKey(load) && hasAnswers(load, SynodSystem.NAME)) {
+        double own = median(rounds(load, SynodSystem.NAME), limit.figure);
+        double best = Numbers.median(rounds);
+        rows.add(about(load, new Row()).put("limit", "limit", limit.description)
+            .put("unit", "figure", limit.unit).put("ofLimit", "of the limit", Math.round(best))
+            .put("ofSynod", "of Synod", Math.round(own))
+            .put("ratio", "ratio", Numbers.hundredths(own / best)));
+      }
+    });
+    report.put("ratioToLimit", rows);
+    if (!rows.isEmpty()) {
+      report.line("Synod beside what this machine allows:").table(rows).line("");
+    }
   }
 
   private void warn(Report report) {

@@ -34,6 +34,7 @@ public final class OneSystem {
   static final Load FIRST_LOAD = Load.window(1_024, 128);
   /** Each further load has a quarter of the first one's time to become level. */
   private static final int FURTHER_DIVISOR = 4;
+  private static final double NEARLY = 0.8;
   private static final int APPLY_SECONDS = 60;
 
   /** The kinds of rows that the process sends. */
@@ -92,7 +93,7 @@ public final class OneSystem {
     if (warmUpMillis > 0) {
       try (Traffic traffic = FIRST_LOAD.begin(system, Duration.ZERO)) {
         WarmUp first = warmUp(FIRST_LOAD, traffic, Plateau.ofNewJvm(), warmUpMillis);
-        out.accept(with(first, News.WARM.row()));
+        out.accept(with(first, News.WARM.row()).put("nearly", first.secondsUntil(NEARLY)));
       }
     }
     boolean overloaded = false;

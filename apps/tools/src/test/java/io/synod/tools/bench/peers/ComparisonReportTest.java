@@ -53,6 +53,18 @@ class ComparisonReportTest {
   }
 
   @Test
+  void eachLimitStandsBesideTheSameFigureOfSynod() throws IOException {
+    Load single = Load.window(1, 128);
+    results.add("synod", THREADS, round(900, 10, 10, 10));
+    results.add("synod", single, round(2_000, 300, 900, 10));
+    results.addLimit(THREADS, 1_800);
+    results.addLimit(single, 200);
+
+    assertThat(new ObjectMapper().readTree(written(true)).at("/ratioToLimit").findValues("ratio"))
+        .extracting(JsonNode::asDouble).containsExactly(0.5, 1.5);
+  }
+
+  @Test
   void anOverloadIsShownAndGivesNoRatio() throws IOException {
     results.add("synod", RATE, round(1_000, 10, 10, 10));
     results.add("slow", RATE, round(500, 1e6, 1e6, 10).put("overloaded", true));
