@@ -123,7 +123,9 @@ public final class HostBuilder {
   /**
    * Makes a new, empty state machine for a replica of that group; required. It is called on several
    * threads, at each start of a replica, and must give the same kind of machine at all hosts. If it
-   * throws, only that replica stops. Calls of a machine never overlap; its thread changes.
+   * throws, only that replica stops. Calls of a machine never overlap; its thread changes. A host
+   * with more than {@code synod.host.max-quiescent} idle replicas drops some of their machines, and
+   * asks for new ones when they are needed.
    */
   public HostBuilder machines(Function<GroupId, StateMachine> factory) {
     machines = Objects.requireNonNull(factory, "factory");
@@ -132,7 +134,8 @@ public final class HostBuilder {
 
   /**
    * Tells the application of each replica that has started here, so that it can add its listeners.
-   * Runs as a callback. {@link Node#stopped} completes when the replica has moved away.
+   * Runs as a callback. {@link Node#stopped} completes when the replica has moved away. A replica
+   * with a listener is never unloaded.
    */
   public HostBuilder onReplica(BiConsumer<GroupId, Node> listener) {
     onReplica = Objects.requireNonNull(listener, "listener");

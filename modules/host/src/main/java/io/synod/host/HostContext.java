@@ -12,6 +12,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
 import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
@@ -121,6 +122,9 @@ public record HostContext(
     /** Begins to start a replica. What is posted to it runs after its start. */
     Running start(ReplicaPlan plan);
 
+    /** That replica was unloaded when this host last ran, and starts only when it is needed. */
+    default void staysUnloaded(GroupEntry group, Copy copy) {}
+
     /** Deletes the records and files of a replica that does not run; then calls back, anywhere. */
     void erase(long number, Runnable then);
 
@@ -149,6 +153,14 @@ public record HostContext(
 
     /** Whether its present turn has lasted so long that others should act without it. */
     boolean isStuck();
+
+    /**
+     * Only on its own loop: as {@link #stop}, if nothing else is using it, and if its users will
+     * not notice that another start takes its place. Returns whether it stops.
+     */
+    default boolean unload() {
+      return false;
+    }
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */
     void stop();

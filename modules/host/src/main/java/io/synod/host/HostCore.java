@@ -202,7 +202,9 @@ public final class HostCore {
   private void deliver(NodeId from, HostMessage.Envelope envelope) {
     LocalReplica receiver = replicas.numbered(envelope.to()).orElse(null);
     if (receiver != null && receiver.group().id().generation() == envelope.group()) {
-      if (receiver.isWaiting() && !HostedReplica.isUrgent(envelope)
+      if (receiver.unloaded().filter(rest -> rest.ignores(envelope.message())).isPresent()) {
+        return;
+      } else if (receiver.isStartable() && !HostedReplica.isUrgent(envelope)
           && replicas.postpones(receiver)) {
         return; // its sender repeats it
       }
@@ -303,6 +305,11 @@ public final class HostCore {
     }
   }
 
+  /** Starts the replica with that number if it is unloaded; soon, if the host is busy. */
+  public void load(long number) {
+    replicas.numbered(number).ifPresent(replicas::needSoon);
+  }
+
   /** Starts the replica of that group, if it is here and waits; gives the one to use. */
   public void replica(String group, Request<Optional<HostContext.Running>> request) {
     if (registration.isConfirmed()
@@ -326,7 +333,7 @@ public final class HostCore {
     } else if (best.isEmpty() || loop.isPresent()) {
       request.done(loop);
     } else {
-      request.failed(new IllegalStateException(best.get().isWaiting()
+      request.failed(new IllegalStateException(best.get().isStartable()
           ? registration.problem().orElseThrow() : "the replica of " + group + " at "
               + context.self() + " has stopped: " + best.get().lastReport().text()));
     }

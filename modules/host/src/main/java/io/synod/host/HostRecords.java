@@ -1,6 +1,7 @@
 package io.synod.host;
 
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
@@ -8,6 +9,7 @@ import io.synod.api.storage.StoreIdentity;
 import io.synod.host.directory.Changes;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Wire;
+import io.synod.host.replica.Unloaded;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,8 +19,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a host stores about itself: its copy of the directory, the replicas that it has created, and
- * its mark. Each record can be replayed twice, so a checkpoint simply writes all of them again.
+ * What a host stores about itself: its copy of the directory, the replicas that it has created or
+ * unloaded, and its mark. Each record can be replayed twice, so a checkpoint simply writes all of
+ * them again.
  */
 public final class HostRecords {
   private static final FixedLimit LEAST_REWRITE = new FixedLimit(1 << 20, 1 << 10);
@@ -41,6 +44,7 @@ public final class HostRecords {
   public static final class Content {
     private final Entries entries = new Entries();
     private final SortedMap<Long, Created> created = new TreeMap<>();
+    private final SortedMap<Long, Unloaded> unloaded = new TreeMap<>();
     private Mark mark = new Mark(0, 0);
     private Optional<String> oldCopy = Optional.empty();
 
@@ -73,7 +77,14 @@ public final class HostRecords {
         return () -> created.put(replica.number(), replica);
       } else if (tag == 'E') {
         long number = in.readLong();
-        return () -> created.remove(number);
+        return () -> erase(number);
+      } else if (tag == 'U') {
+        long number = in.readLong();
+        Unloaded rest = new Unloaded(in.readLong(), InstanceId.of(in.readLong()), in.readBoolean());
+        return () -> unloaded.put(number, rest);
+      } else if (tag == 'L') {
+        long number = in.readLong();
+        return () -> unloaded.remove(number);
       } else if (tag == 'M') {
         Mark found = new Mark(in.readLong(), in.readLong());
         return () -> mark = found;
@@ -82,6 +93,11 @@ public final class HostRecords {
         return () -> oldCopy = Optional.of(why);
       }
       throw new IOException("no record has the tag " + tag);
+    }
+
+    private void erase(long number) {
+      created.remove(number);
+      unloaded.remove(number);
     }
 
     public Entries entries() {
@@ -132,6 +148,15 @@ public final class HostRecords {
     });
   }
 
+  private static byte[] record(long number, Unloaded rest) {
+    return record('U', rest, (same, out) -> {
+      Wire.unloading(number, out);
+      out.writeLong(same.version());
+      out.writeLong(same.decided().number());
+      out.writeBoolean(same.led());
+    });
+  }
+
   private static byte[] record(Mark mark) {
     return record('M', mark, (same, out) -> {
       out.writeLong(same.number());
@@ -174,8 +199,26 @@ public final class HostRecords {
   }
 
   void erased(long number) {
-    content.created.remove(number);
+    content.erase(number);
     append(record('E', number, (same, out) -> out.writeLong(same)));
+  }
+
+  Optional<Unloaded> unloaded(long number) {
+    return Optional.ofNullable(content.unloaded.get(number));
+  }
+
+  /** Without this record the replica would only start needlessly, so nothing waits for it. */
+  void unloaded(long number, Unloaded rest) {
+    content.unloaded.put(number, rest);
+    append(record(number, rest));
+    rewriteIfLong();
+  }
+
+  /** Before a replica starts, so that this is on disk before anything that it writes. */
+  void loaded(long number) {
+    if (content.unloaded.remove(number) != null) {
+      append(record('L', number, Wire::unloading));
+    }
   }
 
   void mark(Mark next, Runnable then) {
@@ -205,6 +248,7 @@ public final class HostRecords {
         version = page.version();
       }
       content.created.values().forEach(replica -> append(record(replica)));
+      content.unloaded.forEach((number, rest) -> append(record(number, rest)));
       rewriteAt = Math.max(LEAST_REWRITE.in(context.settings()), 2 * bytes);
       afterSync(() -> drop(checkpoint));
     } catch (StorageException e) {

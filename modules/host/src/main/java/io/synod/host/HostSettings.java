@@ -28,6 +28,11 @@ public final class HostSettings {
       "the most replicas that the placement service puts on this host; at most one for each 128 KiB"
           + " of heap");
 
+  public static final Setting<Integer> MAX_QUIESCENT = Setting.integer("synod.host.max-quiescent",
+      1_000, 0, 100_000,
+      "so many quiescent replicas stay in the heap; of more, the host unloads those that have been"
+          + " idle longest, and starts them again for their next request");
+
   public static final Setting<Long> JOURNAL_BYTES = Setting.bytes("synod.host.journal-bytes",
       256L << 20, 64L << 10, 1L << 40,
       "size of the journal that all groups share, at most an eighth of the disk; groups take"
@@ -36,6 +41,6 @@ public final class HostSettings {
   private HostSettings() {}
 
   public static List<Setting<?>> all() {
-    return List.of(ZONE, ADDRESS, TIMEOUT, REPLACE_AFTER, MAX_COPIES, JOURNAL_BYTES);
+    return List.of(ZONE, ADDRESS, TIMEOUT, REPLACE_AFTER, MAX_COPIES, MAX_QUIESCENT, JOURNAL_BYTES);
   }
 }

@@ -10,6 +10,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
+import io.synod.host.replica.Unloaded;
 import io.synod.peers.timing.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,16 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   private record Started(HostContext.Running loop) implements Stage {}
 
+  /**
+   * It was asked to unload. {@code waiting} runs when it has stopped or refused.
+   *
+   * @param rest present once it has agreed
+   */
+  private record Unloading(
+      HostContext.Running loop, Optional<Unloaded> rest, List<Runnable> waiting) implements Stage {}
+
+  private record Idle(Unloaded rest) implements Stage {}
+
   /** It is retired, and its last turn may still run. */
   private record Stopping() implements Stage {}
 
@@ -134,8 +145,46 @@ final class LocalReplica implements ReplicaPlan.Link {
     return stage instanceof Waiting;
   }
 
+  /** Present while the host has only this record of it. */
+  Optional<Unloaded> unloaded() {
+    return stage instanceof Idle idle ? Optional.of(idle.rest()) : Optional.empty();
+  }
+
+  /** Whether it has no node, and may get one. */
+  boolean isStartable() {
+    return isWaiting() || stage instanceof Idle;
+  }
+
+  /** It stays unloaded, unless its group has changed since. */
+  void rest(Unloaded rest) {
+    enter(rest.version() == group.version() ? new Idle(rest) : new Waiting());
+    report = isWaiting() ? ReplicaReport.WAITING : rest.report();
+    reviewStanding();
+  }
+
+  /** Asks its node to stop, which may refuse. */
+  void unload() {
+    if (stage instanceof Started started) {
+      HostContext.Running loop = started.loop();
+      stage = new Unloading(loop, Optional.empty(), new ArrayList<>());
+      loop.post(replica -> {
+        Optional<Unloaded> rest = replica.asUnloaded().filter(any -> loop.unload());
+        context.environment().post(() -> onUnloading(started, rest));
+      });
+    }
+  }
+
+  private void onUnloading(Started started, Optional<Unloaded> rest) {
+    if (stage instanceof Unloading asked && rest.isPresent()) {
+      stage = new Unloading(asked.loop(), rest, asked.waiting());
+    } else if (stage instanceof Unloading) {
+      enter(started);
+    }
+  }
+
   Optional<HostContext.Running> running() {
-    return stage instanceof Started started ? Optional.of(started.loop()) : Optional.empty();
+    return stage instanceof Started started ? Optional.of(started.loop())
+        : stage instanceof Unloading asked ? Optional.of(asked.loop()) : Optional.empty();
   }
 
   /** A replica reaches passive acceptors without this link, so it cannot be kept silent. */
@@ -175,6 +224,7 @@ final class LocalReplica implements ReplicaPlan.Link {
     if (stage instanceof Ended && hasOtherKeys()) {
       stage = new Waiting();
     }
+    unloaded().ifPresent(this::rest);
   }
 
   /** A replica that has failed gets another try with other keys, as when a change is undone. */
@@ -184,14 +234,20 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   /** Returns false, and drops the task, unless the replica is about to start. */
   boolean afterStart(Runnable task) {
-    return stage instanceof Restarting restarting && restarting.waiting().add(task)
+    return afterUnloading(task)
+        || stage instanceof Restarting restarting && restarting.waiting().add(task)
         || stage instanceof Recording recording && recording.waiting().add(task);
+  }
+
+  /** The same unless it is being unloaded. */
+  boolean afterUnloading(Runnable task) {
+    return stage instanceof Unloading asked && asked.waiting().add(task);
   }
 
   @Override
   public void restart() {
     context.environment().post(() -> running().ifPresent(loop -> {
-      stage = new Restarting(new ArrayList<>());
+      enter(new Restarting(new ArrayList<>()));
       loop.stop();
     }));
   }
@@ -201,13 +257,15 @@ final class LocalReplica implements ReplicaPlan.Link {
       restarting.waiting().forEach(context.environment()::post);
     } else if (stage instanceof Recording recording) {
       recording.waiting().forEach(context.environment()::post);
+    } else if (stage instanceof Unloading asked) {
+      asked.waiting().forEach(context.environment()::post);
     }
     stage = next;
   }
 
   /** Returns whether its store is free now; otherwise {@link Owner#ended} follows. */
   boolean retire() {
-    boolean runs = stage instanceof Started || stage instanceof Restarting;
+    boolean runs = running().isPresent() || stage instanceof Restarting;
     running().ifPresent(HostContext.Running::stop);
     enter(runs ? new Stopping() : new Ended(OptionalLong.empty()));
     return !runs;
@@ -246,14 +304,22 @@ final class LocalReplica implements ReplicaPlan.Link {
   @Override
   public void ended(Optional<Throwable> failure) {
     context.environment().post(() -> {
-      enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting()
-          : new Ended(failure.filter(this::isForSpace).isPresent()
-              ? OptionalLong.of(nextRetry()) : OptionalLong.empty()));
-      report = isWaiting() ? ReplicaReport.WAITING : ReplicaReport.stopped(failure
-          .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
-          .orElse("the application has closed it"));
+      if (stage instanceof Unloading asked && asked.rest().isPresent() && failure.isEmpty()) {
+        rest(asked.rest().get());
+      } else {
+        onStop(failure);
+      }
       owner.ended(this, failure);
     });
+  }
+
+  private void onStop(Optional<Throwable> failure) {
+    enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting()
+        : new Ended(failure.filter(this::isForSpace).isPresent()
+            ? OptionalLong.of(nextRetry()) : OptionalLong.empty()));
+    report = isWaiting() ? ReplicaReport.WAITING : ReplicaReport.stopped(failure
+        .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
+        .orElse("the application has closed it"));
   }
 
   /** The pauses grow, because a disk without free inodes seems to have space. */

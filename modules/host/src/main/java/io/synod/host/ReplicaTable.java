@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * The replicas of this host. Only the directory adds and removes them; no message does. They are
- * started a few at a time, and at once when somebody needs one.
+ * started a few at a time, and at once when somebody needs one. Those that are unloaded start only
+ * then.
  */
 final class ReplicaTable {
   /** A replica that has found no leader by then makes room for the next one. */
@@ -55,6 +56,7 @@ final class ReplicaTable {
   private final Set<LocalReplica> unsettled = new LinkedHashSet<>();
   /** The numbers of the copies that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
+  private final IdleReplicas idle;
   /** The last level that the replicas have been told, or are about to be. */
   private int level;
 
@@ -65,6 +67,7 @@ final class ReplicaTable {
     this.owner = owner;
     this.mayStart = mayStart;
     this.masters = masters;
+    this.idle = new IdleReplicas(context);
   }
 
   /** After the replay: a crash may have interrupted removals. */
@@ -94,9 +97,7 @@ final class ReplicaTable {
     }
     List<LocalReplica> now = new ArrayList<>();
     for (Copy copy : own) {
-      LocalReplica replica = byNumber.computeIfAbsent(copy.number(), number ->
-          new LocalReplica(context, owner, group, copy, records.created().containsKey(number)
-              ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW));
+      LocalReplica replica = byNumber.computeIfAbsent(copy.number(), any -> add(group, copy));
       replica.assign(group);
       now.add(replica);
       unsettled.add(replica);
@@ -115,6 +116,17 @@ final class ReplicaTable {
     }
   }
 
+  private LocalReplica add(GroupEntry group, Copy copy) {
+    LocalReplica replica = new LocalReplica(context, owner, group, copy,
+        records.created().containsKey(copy.number())
+            ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW);
+    records.unloaded(copy.number()).ifPresent(replica::rest);
+    if (replica.unloaded().isPresent()) {
+      context.environment().staysUnloaded(group, copy);
+    }
+    return replica;
+  }
+
   private void retire(LocalReplica replica) {
     byNumber.remove(replica.copy().number());
     unresolved.remove(replica);
@@ -123,6 +135,7 @@ final class ReplicaTable {
     if (replica.retire()) {
       erase(replica.copy().number());
     }
+    idle.touch(replica);
   }
 
   void ended(LocalReplica replica) {
@@ -132,6 +145,8 @@ final class ReplicaTable {
     } else if (replica.isWaiting()) {
       waiting.add(replica);
       need(replica);
+    } else if (replica.unloaded().isPresent()) {
+      records.unloaded(replica.copy().number(), replica.unloaded().get());
     } else if (replica.waitsForSpace()) {
       withoutSpace.add(replica);
     }
@@ -175,8 +190,11 @@ final class ReplicaTable {
   /** Starts the replica now, if it may and has not been. Returns its loop if it runs. */
   Optional<HostContext.Running> need(LocalReplica replica) {
     unsettled.add(replica);
-    if (replica.isWaiting() && mayStart(replica)) {
+    idle.touch(replica);
+    replica.afterUnloading(() -> need(replica));
+    if (replica.isStartable() && mayStart(replica)) {
       long number = replica.copy().number();
+      records.loaded(number);
       boolean fresh = !records.created().containsKey(number);
       if (fresh) {
         records.add(new HostRecords.Created(
@@ -190,6 +208,13 @@ final class ReplicaTable {
           replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
     }
     return replica.running();
+  }
+
+  /** As {@link #need}, but a busy host only queues it. */
+  void needSoon(LocalReplica replica) {
+    if (!replica.isStartable() || !postpones(replica)) {
+      need(replica);
+    }
   }
 
   /**
@@ -210,6 +235,7 @@ final class ReplicaTable {
 
   void reported(LocalReplica replica) {
     unsettled.add(replica);
+    idle.touch(replica);
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
       long nanos = context.clock().nanos() - startedAt.remove(replica);
       if (context.environment().isBusy()) {
@@ -241,7 +267,9 @@ final class ReplicaTable {
   }
 
   private void tellSoon(LocalReplica replica) {
-    if (replica.lastReport().resting()) {
+    if (replica.unloaded().isPresent()) {
+      return; // its next start learns all that
+    } else if (replica.lastReport().resting()) {
       untold.add(replica);
     } else {
       tellNews(replica);
@@ -285,6 +313,9 @@ final class ReplicaTable {
       }
     }
     startMore();
+    if (records.entries().has(Feature.UNLOADED_REPLICAS) && !context.environment().isBusy()) {
+      idle.unloadSome();
+    }
     int rate = context.environment().isBusy() ? TOLD_WHILE_BUSY : TOLD_PER_SECOND;
     long left = Math.max(1, rate * intervalNanos / Duration.ofSeconds(1).toNanos());
     for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {

@@ -18,6 +18,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.rules.Suspension;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,9 @@ public final class Activity {
   private static final int UNSETTLED_ROUNDS = 6;
   /** A member that has reported without voting is tried again within this time. */
   private static final long RETURN_NANOS = Durations.SELDOM;
+
+  /** A restart takes the state machine about as long as its calls since the last one, or less. */
+  private static final long QUICK_MACHINE_NANOS = Duration.ofMillis(250).toNanos();
 
   /** How often the node has a round. */
   public enum Pace {
@@ -84,6 +88,7 @@ public final class Activity {
   private final MemberChanges members;
   private final Rebuild rebuild;
   private final Diagnosis diagnosis;
+  private final boolean keepsVotes;
   private long workedAt;
   private int roundsWithoutWork;
   private long hurriedAt;
@@ -108,6 +113,7 @@ public final class Activity {
     this.replication = replication;
     this.members = members;
     this.diagnosis = diagnosis;
+    this.keepsVotes = layers.stable() && layers.durable();
   }
 
   /** Whether it has had no work for a while, and has nothing left that it could do itself. */
@@ -141,6 +147,13 @@ public final class Activity {
   /** Whether it sleeps, but has a request, or the news that what it had given up is done. */
   public boolean shouldWake() {
     return isAsleep() && (hasRequests() || !settled && unsettled().isEmpty());
+  }
+
+  /** Whether it sleeps with nothing to wait for, and a restart would be quick and lose nothing. */
+  public boolean couldRestart() {
+    return keepsVotes && isAsleep() && settled && !hasRequests() && unsettled().isEmpty()
+        && replication.time().untilDeadline().isEmpty() && replication.calls().isIdle()
+        && replication.calls().workedNanos() < QUICK_MACHINE_NANOS;
   }
 
   public boolean isAsleep() {

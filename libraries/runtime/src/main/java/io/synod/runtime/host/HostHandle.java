@@ -21,7 +21,6 @@ import io.synod.runtime.host.backup.ClusterBackup;
 import io.synod.runtime.host.backup.ClusterRestore;
 import io.synod.runtime.host.backup.HostedGroups;
 import io.synod.runtime.host.backup.SavedGroups;
-import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.PortOwner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -212,8 +211,7 @@ final class HostHandle implements ServerHost, PortOwner {
 
   @Override
   public CompletionStage<Optional<Node>> replica(String group) {
-    return forCaller(host.replica(Objects.requireNonNull(group, "group"))
-        .thenApply(started -> started.map(HostedNode.Started::node)));
+    return forCaller(host.node(Objects.requireNonNull(group, "group")));
   }
 
   @Override

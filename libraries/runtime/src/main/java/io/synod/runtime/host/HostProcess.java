@@ -10,6 +10,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
+import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.ProcessCounts;
 import io.synod.api.plugin.Plugins;
@@ -28,10 +29,12 @@ import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.Request;
 import io.synod.host.ShapeRules;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
@@ -40,6 +43,7 @@ import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.ReplicaLine;
 import io.synod.runtime.node.io.ListenAddress;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.loop.EventLoop;
@@ -89,6 +93,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final HostClients clients;
   private final HostClient client;
   private final AllGroups groups;
+  private final ReplicaLines lines;
   private final KnownGroups known = new KnownGroups();
   /** Each replica that runs, with the stage of its end. */
   private final Map<HostedNode, CompletableFuture<Void>> replicas = new ConcurrentHashMap<>();
@@ -126,6 +131,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           this));
       this.parts = new ReplicaParts(config, inputs, store, client.access(), loop);
       parts.certificate().offeredTo(transport);
+      this.lines = newLines();
       this.clients = newClients();
       this.groups = new AllGroups(this);
     } catch (RuntimeException | Error e) {
@@ -208,6 +214,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           replicas.keySet().stream().limit(3).toList(), e);
     } finally {
       try {
+        lines.close();
         store.close();
       } finally {
         done.complete(failure);
@@ -320,11 +327,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   @Override
   public HostContext.Running start(ReplicaPlan plan) {
-    HostedNode node = new HostedNode(plan, parts);
+    Optional<ReplicaLine> earlier = lines.unloaded(plan.copy());
+    ReplicaLine line = earlier.orElseGet(() -> lines.open(plan.group(), plan.copy()));
+    HostedNode node = new HostedNode(plan, parts, line);
     replicas.put(node, new CompletableFuture<>());
-    if (!plan.group().isMaster()) {
-      node.started().thenAccept(started -> parts.callbacks()
-          .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));
+    if (earlier.isEmpty()) {
+      node.started().thenRun(() -> lines.announce(plan.group(), line));
     }
     node.start(() -> {
       node.started().thenAccept(started -> clients.ended(started.serving()));
@@ -334,7 +342,13 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public void staysUnloaded(GroupEntry group, Copy copy) {
+    lines.openUnloaded(group, copy);
+  }
+
+  @Override
   public void erase(long number, Runnable then) {
+    lines.end(number);
     parts.background().execute(() -> {
       try {
         store.erase(number);
@@ -425,6 +439,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     return parts;
   }
 
+  private ReplicaLines newLines() {
+    return new ReplicaLines(new ReplicaLine.Host(parts.callbacks(), client.access(), resources(),
+        parts.queueBytes() / 2, config.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT)),
+        number -> post(() -> core.load(number)), inputs.onReplica());
+  }
+
   private HostClients newClients() {
     GroupFinder finder = new GroupFinder(config.node(), known,
         group -> replica(group).thenApply(found -> found.map(HostedNode.Started::serving)),
@@ -448,6 +468,15 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   /** Completed at the very end, with the exception that has ended the host, if there was one. */
   CompletableFuture<Optional<Throwable>> done() {
     return done;
+  }
+
+  /** As {@link #replica}, but one that is unloaded stays so until it is used. */
+  CompletionStage<Optional<Node>> node(String group) {
+    Optional<Node> idle = known.entry(group).stream()
+        .flatMap(entry -> entry.layout().copies().stream())
+        .flatMap(copy -> lines.unloaded(copy).stream()).findFirst().map(ReplicaLine::handle);
+    return idle.isPresent() ? CompletableFuture.completedStage(idle)
+        : replica(group).thenApply(started -> started.map(HostedNode.Started::node));
   }
 
   /** The replica of that group, which is started if it waits. Completed on any loop. */

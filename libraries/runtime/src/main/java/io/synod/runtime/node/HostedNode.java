@@ -72,6 +72,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   private final ReplicaPlan plan;
   private final Parts parts;
+  private final ReplicaLine line;
   private final NodeThreads threads;
   private final HostedReplica replica;
   private final HostBudget.Part budget;
@@ -80,9 +81,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private volatile NodeHandle handle;
+  private LogNode node;
   private Shutdown shutdown;
   private ReplicaShare share;
   private Measurements measurements = Measurements.NONE;
+  private boolean isUnloaded;
 
   /** The node for the application, and its end for clients. */
   public record Started(GroupId group, Node node, ClientReceiver clients,
@@ -143,7 +146,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   /** Nothing runs before {@link #start}. */
-  public HostedNode(ReplicaPlan plan, Parts parts) {
+  public HostedNode(ReplicaPlan plan, Parts parts, ReplicaLine line) {
+    this.line = line;
     this.plan = plan;
     this.parts = parts;
     Clock clock = new SystemClock();
@@ -206,7 +210,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
         replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
-    LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
+    node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), commons);
     shutdown = new Shutdown(toString(), threads, node.resources());
     Runnable replayed = budget.replay(parts.journalBytes(plan));
@@ -222,8 +226,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     handle = node.handle(shutdown,
         () -> GroupBackup.fits(config) ? replica.variant() : "",
         Optional.of(parts.client().group(plan.group().id().name())));
-    node.whenRestored(() -> started.complete(new Started(plan.group().id(), handle, node.clients(),
-        (backup, time) -> handle.holdForBackup(machine, backup, time))));
+    node.whenRestored(() -> {
+      line.loaded(handle);
+      started.complete(new Started(plan.group().id(), line.handle(), node.clients(),
+          (backup, time) -> handle.holdForBackup(machine, backup, time)));
+    });
   }
 
   private void restore(Composition composition, Transport network) throws StorageException {
@@ -258,8 +265,12 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       failure.ifPresent(cause -> LOG.error("[{}] cannot start: {}", this, cause.toString(), cause));
       threads.close();
     }
-    started.completeExceptionally(new IllegalStateException("the replica " + this + " has stopped"
-        + failure.map(cause -> ": " + cause).orElse(""), failure.orElse(null)));
+    Throwable stop = new IllegalStateException("the replica " + this + " has stopped"
+        + failure.map(cause -> ": " + cause).orElse(""), failure.orElse(null));
+    started.completeExceptionally(stop);
+    if (!isUnloaded || failure.isPresent()) {
+      line.ended(failure.map(any -> stop));
+    }
     plan.link().ended(failure);
   }
 
@@ -313,6 +324,16 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   @Override
   public boolean isStuck() {
     return LoopPool.turnNanos(threads.loop()) >= STUCK_NANOS;
+  }
+
+  @Override
+  public boolean unload() {
+    isUnloaded = started.isDone()
+        && line.unloadIf(() -> !threads.loop().hasTasks() && !node.isInUse());
+    if (isUnloaded) {
+      stop();
+    }
+    return isUnloaded;
   }
 
   @Override

@@ -264,6 +264,11 @@ final class LogNode implements NodeKind<Node> {
         () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()));
   }
 
+  /** Whether the application listens, or waits for an answer. */
+  boolean isInUse() {
+    return notifier.hasListeners() || !requests.waiting().isEmpty();
+  }
+
   NodeCore core() {
     return core;
   }

@@ -24,8 +24,8 @@ final class CollectionRun {
   /** The cold journal after this run. The index learns it when the copies are forced. */
   private final Span after = new Span();
   private final boolean rewrites;
-  /** The copies of the owners whose replay has not ended. */
-  private final Map<Long, Places> unread = new TreeMap<>();
+  /** Where the copies of each owner are. */
+  private final Map<Long, Places> copied = new TreeMap<>();
 
   private CollectionRun(JournalIndex index, Journal cold, Selection.Readers readers,
       Selection live, Span kept, boolean rewrites) {
@@ -35,11 +35,6 @@ final class CollectionRun {
     this.live = live;
     this.kept = kept;
     this.rewrites = rewrites;
-    for (long number : live.owners()) {
-      if (index.owner(number).unread != null) {
-        unread.put(number, new Places());
-      }
-    }
     if (!rewrites) {
       assign(after, index.cold);
     }
@@ -83,10 +78,8 @@ final class CollectionRun {
       }
       long at = cold.appendParts(record.encodeCopy(place.position()));
       after.add(at, Span.size(place.length()));
-      if (unread.containsKey(record.number())) {
-        unread.get(record.number())
-            .add(new Places.Place(place.position(), at, place.kind(), place.length()));
-      }
+      copied.computeIfAbsent(record.number(), number -> new Places())
+          .add(new Places.Place(place.position(), at, place.kind(), place.length()));
     });
   }
 
@@ -99,8 +92,11 @@ final class CollectionRun {
     if (!rewrites) {
       live.owners().forEach(number -> index.owner(number).movedTo(index.cold, kept.first));
     }
-    unread.forEach((number, copies) -> Optional.ofNullable(index.owner(number).unread)
-        .ifPresent(records -> records.moved(copies, rewrites)));
+    copied.forEach((number, copies) -> {
+      Owner owner = index.owner(number);
+      owner.places.moved(copies, rewrites);
+      Optional.ofNullable(owner.unread).ifPresent(records -> records.moved(copies, rewrites));
+    });
     index.append(Kind.REACH, after.first, SharedRecord.bodyOf(after.last));
   }
 

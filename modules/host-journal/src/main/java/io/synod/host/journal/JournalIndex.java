@@ -37,7 +37,8 @@ final class JournalIndex {
 
   long append(Owner owner, Kind kind, List<ByteBuffer> body) throws StorageException {
     long position = append(kind, owner.number, body);
-    owner.add(position, kind, Span.size(Journal.length(body)), spans.getLast());
+    owner.add(
+        new Places.Place(position, position, kind, Journal.length(body)), spans.getLast(), false);
     return position;
   }
 

@@ -8,7 +8,9 @@ import io.synod.host.journal.SharedRecord.Kind;
  */
 final class Owner {
   final long number;
-  /** Null once a view has read them, or was closed. */
+  /** All of them, so that a later view need not search the journals. */
+  final Unread places = new Unread();
+  /** A copy of these. Null once a view has read them, or was closed. */
   Unread unread;
   /** Null if none is open. */
   View view;
@@ -37,7 +39,11 @@ final class Owner {
     this.number = number;
   }
 
-  void add(long position, Kind kind, long size, Span span) {
+  void add(Places.Place place, Span span, boolean isCold) {
+    long position = place.position();
+    Kind kind = place.kind();
+    long size = Span.size(place.length());
+    places.add(place, isCold);
     if (kind == Kind.REMOVED) {
       dropBefore(position);
       removed = true;
@@ -58,6 +64,7 @@ final class Owner {
   }
 
   void dropBefore(long position) {
+    places.dropBefore(position);
     for (; oldest != null && oldest.first < position; oldest = oldest.next) {
       oldest.span.live -= oldest.bytes;
       bytes -= oldest.bytes;
@@ -83,6 +90,11 @@ final class Owner {
         newest = run == newest ? previous : newest;
       }
     }
+  }
+
+  /** Its records must be on disk. */
+  void prepareReplay() {
+    unread = removed ? null : places.copy();
   }
 
   boolean hasCheckpoint(long position) {

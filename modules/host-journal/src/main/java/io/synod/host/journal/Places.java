@@ -34,6 +34,15 @@ final class Places {
     }
   }
 
+  Places copy() {
+    Places copy = new Places();
+    copy.bytes = Arrays.copyOfRange(bytes, start, end);
+    copy.end = end - start;
+    copy.first = first;
+    copy.last = last;
+    return copy;
+  }
+
   boolean isEmpty() {
     return first == null;
   }
@@ -49,7 +58,7 @@ final class Places {
     } else {
       write(place.position - last.position);
       write(place.at - last.at);
-      write((long) place.length * KINDS.size() + KINDS.indexOf(place.kind));
+      write((long) place.length * KINDS.size() + place.kind.ordinal());
     }
     last = place;
   }

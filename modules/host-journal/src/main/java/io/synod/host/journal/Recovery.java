@@ -98,21 +98,13 @@ final class Recovery {
   }
 
   private void load(Owner owner, Found records) throws StorageException {
-    owner.unread = new Unread();
     records.main.dropBefore(records.cold.lastPosition() + 1);
-    records.cold.drainTo(place -> add(owner, place, index.cold));
-    records.main.drainTo(place -> add(owner, place, spans.floorEntry(place.at()).getValue()));
+    records.cold.drainTo(place -> owner.add(place, index.cold, true));
+    records.main.drainTo(place -> owner.add(place, spans.floorEntry(place.at()).getValue(), false));
     if (records.from > 0 && !owner.isRemoved() && !owner.hasCheckpoint(records.from)) {
       throw Damage.of("replica " + owner.number + " needs its checkpoint at position "
           + records.from + ", which neither journal has");
     }
-    if (owner.isRemoved()) {
-      owner.unread = null;
-    }
-  }
-
-  private void add(Owner owner, Places.Place place, Span span) {
-    owner.add(place.position(), place.kind(), Span.size(place.length()), span);
-    owner.unread.add(place, span == index.cold);
+    owner.prepareReplay();
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * <p>Old records that are still needed move to a second, cold journal, so that no owner keeps old
  * segments. The driver asks {@link #isCollectionDue} after appends, and runs the steps of {@link
- * #collect}. Only one task with steps runs at a time.
+ * #collect}. Only one collection runs at a time.
  *
  * <p>Not thread-safe: one lock must guard this object, its views and its steps. Only {@link
  * Step#work} and the replay of a view need no lock.
@@ -28,7 +28,7 @@ public final class SharedJournal {
   private boolean busy;
   private long room = Long.MAX_VALUE;
 
-  /** Runs each read of a replay, while no other read and no task with steps runs. */
+  /** Runs each read of a replay, while no other read and no collection runs. */
   public interface Guard {
     void run(Step.Work read) throws StorageException;
   }
@@ -122,20 +122,13 @@ public final class SharedJournal {
     return owner != null && owner.unread == null && owner.view == null && owner.keptBytes() > 0;
   }
 
-  /** Begins to find the records of an owner for its next view. */
+  /** Forces the records of an owner for its next view. It may run beside any other task. */
   public Step reload(long number) throws StorageException {
     Owner owner = available(number);
-    begin();
-    Selection live = new Selection(List.of(owner), index.cold, span -> true);
-    Unread records = new Unread();
-    Step.Work read =
-        () -> live.read(readers, (place, isCold, record) -> records.add(place, isCold));
-    Step reading = new Step(Purpose.NONE, read, cold, () -> {
-      owner.unread = owner.isRemoved() ? null : records;
-      busy = false;
+    return new Step(Purpose.ORIGINALS, index.main, () -> {
+      owner.prepareReplay();
       return Optional.empty();
     });
-    return new Step(Purpose.ORIGINALS, index.main, () -> Optional.of(reading));
   }
 
   /**
@@ -205,7 +198,7 @@ public final class SharedJournal {
     if (!isCollectionDue()) {
       return Optional.empty();
     }
-    begin();
+    busy = true;
     // The cold journal goes first, because under load the main one may always be due.
     CollectionRun run = isColdDue() ? CollectionRun.ofCold(index, cold, readers)
         : CollectionRun.ofMain(index, cold, readers, oldestThatStays());
@@ -223,12 +216,5 @@ public final class SharedJournal {
       bytes -= span.bytes;
     }
     throw new IllegalStateException("the last of " + index.spans.size() + " spans must stay");
-  }
-
-  private void begin() {
-    if (busy) {
-      throw new IllegalStateException("a collection or a reload has not ended yet");
-    }
-    busy = true;
   }
 }

@@ -22,9 +22,7 @@ public final class Step {
     /** The copies in the cold journal. */
     COPIES,
     /** The record that says how far the cold journal must reach. */
-    REACH,
-    /** Nothing depends on it. */
-    NONE
+    REACH
   }
 
   /** Work that may block. */

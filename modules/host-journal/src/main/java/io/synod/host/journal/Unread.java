@@ -11,18 +11,39 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The records of an owner that its next replay must still read: first those in the cold journal,
- * then those in the main one. They are read in pieces, so a start needs little memory however large
+ * The records of an owner that a replay must still read: first those in the cold journal, then
+ * those in the main one. They are read in pieces, so a start needs little memory however large
  * the journals are. A collection may move them between two pieces.
  */
 final class Unread {
-  private final Places cold = new Places();
-  private final Places main = new Places();
-  /** Records before this position are read. */
+  private final Places cold;
+  private final Places main;
+  /** Records before this position are read or dropped. */
   private long next;
 
   /** A record in the heap, with its original position. */
   record Loaded(long position, ByteBuffer body) {}
+
+  Unread() {
+    this(new Places(), new Places());
+  }
+
+  private Unread(Places cold, Places main) {
+    this.cold = cold;
+    this.main = main;
+  }
+
+  Unread copy() {
+    Unread copy = new Unread(cold.copy(), main.copy());
+    copy.next = next;
+    return copy;
+  }
+
+  void dropBefore(long position) {
+    next = Math.max(next, position);
+    cold.dropBefore(position);
+    main.dropBefore(position);
+  }
 
   void add(Place place, boolean isCold) {
     if (place.kind().isReplayed() && place.position() >= next) {
@@ -40,7 +61,7 @@ final class Unread {
       cold.dropBefore(Long.MAX_VALUE);
     }
     main.dropBefore(copies.lastPosition() + 1);
-    copies.drainTo(copy -> add(copy, true));
+    copies.copy().drainTo(copy -> add(copy, true));
   }
 
   /** Reads the next records, until they have that size. Blocks. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Uses a shared journal at random, and compares each replay with that of a private journal. */
@@ -17,7 +18,7 @@ final class RandomHost {
   private static final int OWNERS = 5;
 
   private final Random random;
-  private final Step.Purpose unforced;
+  private final Set<Step.Purpose> unforced;
   private final Disks disks = new Disks();
   private final List<Private> all = new ArrayList<>();
   private final List<Private> running = new ArrayList<>();
@@ -57,8 +58,8 @@ final class RandomHost {
     }
   }
 
-  /** Leaves out the forces with that purpose. */
-  RandomHost(long seed, Step.Purpose unforced) {
+  /** Leaves out the forces with these purposes. */
+  RandomHost(long seed, Set<Step.Purpose> unforced) {
     this.random = new Random(seed);
     this.unforced = unforced;
   }
@@ -132,7 +133,7 @@ final class RandomHost {
   private void plan(Optional<Step> next) {
     next.ifPresent(step -> {
       calls.add(step::work);
-      if (step.purpose() != unforced) {
+      if (!unforced.contains(step.purpose())) {
         calls.add(() -> step.force(Disks.NOBODY));
       }
       calls.add(() -> plan(step.next()));
@@ -140,9 +141,6 @@ final class RandomHost {
   }
 
   private void reopen(Private owner) throws StorageException {
-    while (!calls.isEmpty()) {
-      collectFurther();
-    }
     long kept = shared.keptBytes(owner.number);
     owner.view.close();
     running.remove(owner);

@@ -13,6 +13,7 @@ import io.synod.api.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +61,7 @@ class SharedJournalTest {
   void eachReplayEqualsThatOfAPrivateJournal() {
     long first = Long.getLong("seed", 0);
     for (long seed = first; seed < first + SEEDS; seed++) {
-      RandomHost host = new RandomHost(seed, Step.Purpose.NONE);
+      RandomHost host = new RandomHost(seed, Set.of());
       assertThatCode(() -> host.run(ACTIONS)).as("seed %d", seed).doesNotThrowAnyException();
     }
   }
@@ -70,7 +71,7 @@ class SharedJournalTest {
   void eachForceOfACollectionIsNeeded(Step.Purpose unforced) {
     assertThatThrownBy(() -> {
       for (long seed = 0; seed < 500; seed++) {
-        new RandomHost(seed, unforced).run(ACTIONS);
+        new RandomHost(seed, Set.of(unforced)).run(ACTIONS);
       }
     }).isInstanceOfAny(StorageException.class, AssertionError.class);
   }

@@ -27,14 +27,16 @@ import java.util.TreeMap;
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
  * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
+ * Format 5 adds the records of unloaded replicas.
  * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
   static final int FLOORS = 2;
   static final int VARIANTS = 3;
   static final int GROWTH = 4;
+  static final int UNLOADING = 5;
   /** The latest format. */
-  static final int FORMAT = GROWTH;
+  static final int FORMAT = UNLOADING;
 
   private Wire() {}
 
@@ -45,6 +47,7 @@ public final class Wire {
       case FLOORS -> Feature.TOKEN_FLOORS.level();
       case VARIANTS -> Feature.STORED_VARIANTS.level();
       case GROWTH -> Feature.GROWING_GROUPS.level();
+      case UNLOADING -> Feature.UNLOADED_REPLICAS.level();
       default -> throw new IllegalArgumentException("format " + encoded[0] + " has no level");
     };
   }
@@ -132,6 +135,13 @@ public final class Wire {
       throw new IOException("no variant has the number " + number);
     }
     return known.get(number);
+  }
+
+  /** The number of a replica that is unloaded or loaded again. */
+  public static void unloading(long replica, DataOutputStream stream) throws IOException {
+    Out out = (Out) stream;
+    out.needed = Math.max(out.needed, UNLOADING);
+    out.writeLong(replica);
   }
 
   static void floor(long floor, DataOutputStream out) throws IOException {

@@ -380,6 +380,20 @@ public final class HostedReplica implements MessageHandler {
     }
   }
 
+  /**
+   * Empty unless the node could stop now, and start again for its next request. All peers must have
+   * the same log, so a group in which one is behind always has a node that knows it. A group with a
+   * master would need that for the start.
+   */
+  public Optional<Unloaded> asUnloaded() {
+    GroupEntry group = variant.entry();
+    boolean mayStop = reported.resting() && reported.health().equals(Health.GOOD)
+        && activity.couldRestart() && mayWaitWithRounds() && isIntroduced()
+        && !group.usesMaster() && group.shape().resolved().isPresent();
+    return Optional.of(new Unloaded(group.version(), log.decided(), log.leading()))
+        .filter(any -> mayStop);
+  }
+
   /** As {@link NodeCore#beforeDeletion}. */
   public void beforeDeletion(
       Consumer<Optional<byte[]>> then, Consumer<String> failed, Consumer<String> late) {

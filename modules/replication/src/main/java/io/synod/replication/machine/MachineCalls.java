@@ -50,6 +50,7 @@ public final class MachineCalls {
   private int preceding;
   private boolean isLogAwaited = true;
   private long logBytes;
+  private long workedNanos;
 
   /** Code of the user, for the machine's thread. */
   public interface Code<T> {
@@ -218,6 +219,11 @@ public final class MachineCalls {
     age.applied(upTo);
   }
 
+  /** The time of all calls that have ended. */
+  public long workedNanos() {
+    return workedNanos;
+  }
+
   /** The memory of the log that waits. */
   public long logBytes() {
     return logBytes;
@@ -352,6 +358,7 @@ public final class MachineCalls {
       putBack();
       for (int i = 0; i < done; i++) {
         Call call = calls.get(i);
+        workedNanos += call.nanos;
         logBytes -= isOfLog(i) ? call.bytes() : 0;
         if (!call.isOverdue) {
           call.end(call.nanos);

@@ -5,17 +5,23 @@ import static io.synod.tools.bench.groups.PartProcess.send;
 
 import io.synod.api.host.Host;
 import io.synod.api.node.Node;
+import io.synod.host.HostSettings;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.load.ProcessWork;
+import io.synod.tools.report.Numbers;
 import io.synod.tools.scenario.Run;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Measures what groups cost after one command each, and how long a restart takes. Blocks. */
 record IdleGroups(Run run, long millis) {
   /** A probe costs the hosts some work. */
   private static final long PROBE_MILLIS = 200;
+  private static final long UNLOADING_MILLIS = 7_000;
+  private static final int CREATED_AT_ONCE = 250;
+  private static final int WOKEN = 21;
 
   void measure(List<Integer> sizes) throws Exception {
     int otherThreads = threads();
@@ -25,18 +31,42 @@ record IdleGroups(Run run, long millis) {
     long emptyHeap = heap();
     int before = 0;
     for (int size : sizes) {
-      long start = System.nanoTime();
-      List<String> groups = hosts.create(THREE_COPIES, size);
-      send(size, "created in a second", (size - before) / Run.secondsSince(start));
+      List<String> groups = create(hosts, before, size);
       before = size;
-      GroupLoad.submitToEach(hosts.leaders(groups));
       hosts.cluster.awaitRest();
+      Wait.pause(size > HostSettings.MAX_QUIESCENT.defaultValue() ? UNLOADING_MILLIS : 0);
       idle(hosts, size);
       send(size, "idle, threads", threads() - otherThreads);
       send(size, "idle, KB of heap per replica",
           (heap() - emptyHeap) / 1e3 / (ManyGroups.SERVERS * size));
+      wake(hosts, groups);
       restart(hosts, groups);
     }
+  }
+
+  /** Each group gets its command before it can be unloaded. */
+  private List<String> create(CountedHosts hosts, int from, int size) throws Exception {
+    List<String> groups = List.of();
+    double seconds = 0;
+    for (int done = from; done < size; done = groups.size()) {
+      long start = System.nanoTime();
+      groups = hosts.create(THREE_COPIES, Math.min(size, done + CREATED_AT_ONCE));
+      seconds += Run.secondsSince(start);
+      GroupLoad.submitToEach(hosts.leaders(groups.subList(done, groups.size())));
+    }
+    send(size, "created in a second", (size - from) / seconds);
+    return groups;
+  }
+
+  /** The first groups have been idle longest. */
+  private void wake(CountedHosts hosts, List<String> groups) throws Exception {
+    List<Double> millis = new ArrayList<>();
+    for (Node leader : hosts.leaders(groups.subList(0, Math.min(WOKEN, groups.size())))) {
+      long start = System.nanoTime();
+      GroupLoad.submitToEach(List.of(leader));
+      millis.add(1e3 * Run.secondsSince(start));
+    }
+    send(groups.size(), "ms for the first command of an idle group", Numbers.median(millis));
   }
 
   private void idle(CountedHosts hosts, int size) throws InterruptedException {

@@ -189,7 +189,7 @@ public final class HostStore implements AutoCloseable {
 
   /**
    * The storage of a replica. Closing it closes nothing of other replicas. It can then be opened
-   * again, which blocks while its records are read. An erased replica is refused.
+   * again, which blocks for an fsync. An erased replica is refused.
    *
    * @param number positive, and never used for another replica
    */

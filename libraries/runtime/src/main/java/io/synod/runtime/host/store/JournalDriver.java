@@ -31,7 +31,7 @@ final class JournalDriver {
   private final ThreadPoolExecutor collector;
   /** Guards {@code shared}, its views, and the writes to the fields below. */
   private final Object lock = new Object();
-  /** Held during a task with steps, and a read of a replay; taken before {@code lock}. */
+  /** Held during a collection, and a read of a replay; taken before {@code lock}. */
   private final Object task = new Object();
   private final AtomicReference<StorageException> failure = new AtomicReference<>();
   private volatile boolean closed;
@@ -55,23 +55,18 @@ final class JournalDriver {
     return thread;
   }
 
-  /** Blocks if the owner had a view before, because its records are then read again. */
+  /** Blocks for a force if the owner had a view before. */
   Journal view(long owner) throws StorageException {
     while (true) {
+      Step reload;
       synchronized (lock) {
         refuseIfStopped();
         if (!shared.needsReload(owner)) {
           return new LockedView(shared.view(owner, this::read));
         }
+        reload = shared.reload(owner);
       }
-      synchronized (task) {
-        Optional<Step> first;
-        synchronized (lock) {
-          refuseIfStopped();
-          first = shared.needsReload(owner) ? Optional.of(shared.reload(owner)) : Optional.empty();
-        }
-        run(first);
-      }
+      run(Optional.of(reload));
     }
   }
 

@@ -94,6 +94,10 @@ public final class NodeNotifier {
         .map(PlainText::line).reduce((one, other) -> one + ". Also: " + other));
   }
 
+  public boolean hasListeners() {
+    return !listeners.isEmpty();
+  }
+
   /** Whether that node was a member after the last turn. Any thread. */
   public boolean isMember(String id) {
     Configuration known = active;

@@ -311,8 +311,12 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
     return queue.size() > TASKS_A_TURN;
   }
 
+  public boolean hasTasks() {
+    return !queue.isEmpty();
+  }
+
   boolean hasWork() {
-    return !queue.isEmpty() || turn.pending() || stopping;
+    return hasTasks() || turn.pending() || stopping;
   }
 
   /** How long the loop may sleep if no task arrives. */

@@ -46,8 +46,12 @@ public abstract class Request implements LoopTask {
       request.after = null;
     }
 
+    public boolean isEmpty() {
+      return ends.after == ends;
+    }
+
     public void giveUpAll() {
-      while (ends.after != ends) {
+      while (!isEmpty()) {
         Request next = ends.after;
         remove(next);
         next.giveUp();

@@ -60,9 +60,11 @@ public final class HostCluster implements Subject {
         draws, options, kind -> Obstacles.ofHosts(kind, hosts.variants()), Set.of());
     SeededRandom random = draws.stream("hosts");
     int level = hosts.variants().get(0).settings().get(LevelSettings.FIRST_LEVEL);
+    boolean isSmall = choice.on().contains(FaultKind.SMALL_LIMITS);
     Settings settings = Finalizing.beginningAt(level, Settings.DEFAULTS)
         .with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
-        .with(FixedLimit.TIMES_LEAST, choice.on().contains(FaultKind.SMALL_LIMITS) ? 1 : 0);
+        .with(HostSettings.MAX_QUIESCENT, isSmall ? 0 : hosts.groups() * 2)
+        .with(FixedLimit.TIMES_LEAST, isSmall ? 1 : 0);
     int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
     this.world = new HostWorld(options, hosts.with(choice::prepared),
         random.nextBoolean() ? settings : settings.with(HostSettings.REPLACE_AFTER, SOON), founders,

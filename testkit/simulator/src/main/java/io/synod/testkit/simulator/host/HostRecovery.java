@@ -69,6 +69,9 @@ final class HostRecovery {
       boolean quiet = world.simulator.now() - lastBusy >= QUIET;
       boolean late = world.simulator.now() >= deadline;
       boolean mayEnd = quiet || !world.simulator.checks(Aspect.COST) && late;
+      if (quiet) {
+        world.groups.values().forEach(this::loadIfLevel);
+      }
       Optional<String> problem = quiet ? problem() : late ? lastingProblem() : Optional.empty();
       if (mayEnd && problem.isEmpty()) {
         return !world.hasEnded();
@@ -79,6 +82,19 @@ final class HostRecovery {
       }
     }
     return false;
+  }
+
+  /** The checks need the nodes. But a replica that is behind must be loaded without any help. */
+  private void loadIfLevel(SimulatedGroup group) {
+    group.inspect();
+    List<Copy> unloaded = group.entry().stream().flatMap(entry -> entry.layout().all().stream())
+        .filter(copy -> group.unloaded().containsKey(copy.number())).toList();
+    if (Stream.concat(unloaded.stream().map(copy -> group.unloaded().get(copy.number())),
+        learners(group).stream().map(replica -> replica.state().applied()))
+        .distinct().count() == 1) {
+      unloaded.forEach(copy -> world.host(copy.host()).running()
+          .ifPresent(host -> host.ask(core -> core.load(copy.number()))));
+    }
   }
 
   /** A group that goes on deciding has moments in which its followers lack the last decision. */

@@ -7,9 +7,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedJournal;
 import io.synod.host.journal.Step;
 import io.synod.testkit.simulator.disk.SimulatedJournal;
-import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.function.LongConsumer;
 
 /** The shared journal of one start of a host, and its collector. */
@@ -23,8 +21,6 @@ final class HostStorage {
   private final RunningHost host;
   private final HostDisk disk;
   private final SharedJournal shared;
-  /** Each waits for the collection or the reload before it. */
-  private final Queue<RunningHost.Task> reloads = new ArrayDeque<>();
   private boolean collecting;
 
   HostStorage(HostWorld world, RunningHost host, HostDisk disk) throws StorageException {
@@ -83,29 +79,24 @@ final class HostStorage {
     });
   }
 
-  /** Reads the records of a replica that has stopped, so that it can start again. */
+  /** Forces the records of a replica that has stopped, so that it can start again. */
   void reload(long number, Runnable then) {
-    reloads.add(() -> run(
+    inBackground(() -> run(
         shared.needsReload(number) ? Optional.of(shared.reload(number)) : Optional.empty(), then));
-    collectIfDue();
   }
 
   private void collectIfDue() {
-    if (!collecting && !reloads.isEmpty()) {
-      collecting = true;
-      inBackground(reloads.remove());
-    } else if (!collecting && shared.isCollectionDue() && world.alteration.collects()) {
+    if (!collecting && shared.isCollectionDue() && world.alteration.collects()) {
       collecting = true;
       inBackground(() -> {
         host.housekeeping();
-        run(shared.collect(), () -> {});
+        run(shared.collect(), () -> collecting = false);
       });
     }
   }
 
   private void run(Optional<Step> next, Runnable then) throws StorageException {
     if (next.isEmpty()) {
-      collecting = false;
       then.run();
       collectIfDue();
       return;

@@ -73,6 +73,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   private final Map<Long, NodeId> peers = new HashMap<>();
   private boolean inOneTurn;
+  private boolean isUnloaded;
   private Optional<RestartWatch> restart = Optional.empty();
 
   /** These are null until its first turn. */
@@ -101,6 +102,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     this.replica = new HostedReplica(plan.copy().id(), plan.link(), host.clock(),
         loop.timers(host.clock()), loop.timers(host.clock()));
     this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
+    group.unloaded().remove(plan.copy().number());
     group.observer().started(run);
     loop.post(() -> {
       try {
@@ -298,6 +300,17 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   }
 
   @Override
+  public boolean unload() {
+    isUnloaded = !group.isInspected();
+    if (isUnloaded) {
+      world.log(() -> this + " is unloaded");
+      group.unloaded().put(plan.copy().number(), process.applied());
+      stop();
+    }
+    return isUnloaded;
+  }
+
+  @Override
   public void stop() {
     loop.post(() -> end(Optional.empty()));
   }
@@ -306,7 +319,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     crash();
     records.close();
     host.clients().ended(serving());
-    if (world.run.changesVariant()) { // it may start again, and a simulated start cannot block
+    // It may start again, and a simulated start cannot block.
+    if (isUnloaded || world.run.changesVariant()) {
       host.storage().reload(plan.copy().number(), () -> plan.link().ended(failure));
     } else {
       plan.link().ended(failure);

@@ -4,6 +4,7 @@ import io.synod.api.host.GroupId;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.reconfig.CompareAndSetRegister;
@@ -83,6 +84,9 @@ final class SimulatedGroup implements ViolationReporter {
   /** The stores with which some of them have begun again. An era can give these a vote. */
   private final Map<NodeId, Incarnation> renewed = new TreeMap<>();
   private final Map<NodeId, Copy> everyCopy = new LinkedHashMap<>();
+  /** What each replica had applied that is unloaded now, by its number. */
+  private final Map<Long, InstanceId> unloaded = new TreeMap<>();
+  private boolean isInspected;
   private Optional<MasterState> register = Optional.empty();
 
   SimulatedGroup(HostWorld world, GroupEntry first) {
@@ -185,6 +189,19 @@ final class SimulatedGroup implements ViolationReporter {
     return new CheckedStateMachine(run, observer,
         world.program.map(own -> own.release(id().name(), run)).orElse(world.application),
         machines).with(farDeadline);
+  }
+
+  Map<Long, InstanceId> unloaded() {
+    return unloaded;
+  }
+
+  /** From now on its replicas are not unloaded, because the last checks need their nodes. */
+  void inspect() {
+    isInspected = true;
+  }
+
+  boolean isInspected() {
+    return isInspected;
   }
 
   FarDeadline farDeadline() {

@@ -1,0 +1,106 @@
+package io.synod.integration.hosts;
+
+import static io.synod.integration.hosts.CounterHosts.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.host.HostChange;
+import io.synod.api.node.Node;
+import io.synod.api.node.NodeListener;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.StateMachine;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class UnloadedGroupsTest {
+  @TempDir Path directory;
+
+  private final Map<String, Queue<WeakReference<StateMachine>>> machines =
+      new ConcurrentHashMap<>();
+
+  private CounterHosts start() throws Exception {
+    CounterHosts hosts = new CounterHosts(directory);
+    hosts.keys.put("synod.host.max-quiescent", "0");
+    Function<GroupId, StateMachine> counters = hosts.machines;
+    hosts.machines = group -> {
+      StateMachine machine = counters.apply(group);
+      machines.computeIfAbsent(group.name(), any -> new ConcurrentLinkedQueue<>())
+          .add(new WeakReference<>(machine));
+      return machine;
+    };
+    hosts.start(1, 2, 3);
+    return hosts;
+  }
+
+  private long inHeap(String group) {
+    System.gc();
+    return machines.get(group).stream().filter(machine -> machine.get() != null).count();
+  }
+
+  private void awaitUnloaded(List<String> groups) {
+    await().atMost(CounterHosts.PATIENCE).pollInterval(Duration.ofSeconds(1))
+        .until(() -> groups.stream().allMatch(group -> inHeap(group) == 0));
+  }
+
+  private static long count(CompletionStage<Outcome> outcome) {
+    return ByteBuffer.wrap(((Outcome.Applied) join(outcome)).result()).getLong();
+  }
+
+  @Test
+  void anIdleGroupLeavesTheHeapAndServesAgainThroughTheSameNode() throws Exception {
+    try (CounterHosts hosts = start()) {
+      List<String> groups = hosts.create("multi-paxos", "multi-paxos", "multi-paxos", "paxos");
+      hosts.assertCountTo(1, groups);
+      Node held = hosts.replica("g0");
+      Node deleted = hosts.replica("g1");
+      hosts.replica("g2").addListener(new NodeListener() {});
+      awaitUnloaded(List.of("g0", "g1", "g3"));
+
+      assertThat(inHeap("g2")).as("with a listener").isPositive();
+      assertThat(held.stopped()).isNotDone();
+      assertThat(Stream.generate(() -> held.submit(new byte[0])).limit(3).toList())
+          .extracting(UnloadedGroupsTest::count).containsExactly(2L, 3L, 4L);
+      assertThat(count(hosts.any().client().group("g3").submit(new byte[0]))).isEqualTo(2);
+      join(hosts.any().change(new HostChange.Delete("g1", false)));
+      join(deleted.stopped());
+    }
+  }
+
+  @Test
+  void aRestartedHostIsReadyWithoutItsIdleGroupsAndLoadsThoseThatAreBehind() throws Exception {
+    try (CounterHosts hosts = start()) {
+      List<String> groups = hosts.create("multi-paxos", "multi-paxos");
+      hosts.assertCountTo(1, groups);
+      awaitUnloaded(groups);
+      hosts.stop(3);
+      hosts.assertCountTo(2, List.of("g1"));
+      int startsOfIdle = machines.get("g0").size();
+      int startsOfBehind = machines.get("g1").size();
+
+      hosts.start(3);
+      await().atMost(CounterHosts.PATIENCE).until(() -> machines.get("g1").size() > startsOfBehind
+          && join(hosts.host(3).overview()).problems().isEmpty());
+      hosts.untilAll(CounterHosts::isWhole);
+      assertThat(machines.get("g0")).hasSize(startsOfIdle);
+
+      hosts.stop(1);
+      hosts.assertCountTo(2, List.of("g0"));
+      hosts.assertCountTo(3, List.of("g1"));
+    }
+  }
+}
