@@ -5,7 +5,6 @@ import static io.synod.tools.bench.groups.PartProcess.send;
 
 import io.synod.api.host.Host;
 import io.synod.api.node.Node;
-import io.synod.host.HostSettings;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.load.ProcessWork;
@@ -19,6 +18,8 @@ import java.util.List;
 record IdleGroups(Run run, long millis) {
   /** A probe costs the hosts some work. */
   private static final long PROBE_MILLIS = 200;
+  /** The default of {@code synod.host.max-quiescent}. */
+  private static final int STAY_LOADED = 1_000;
   private static final long UNLOADING_MILLIS = 7_000;
   private static final int CREATED_AT_ONCE = 250;
   private static final int WOKEN = 21;
@@ -34,7 +35,7 @@ record IdleGroups(Run run, long millis) {
       List<String> groups = create(hosts, before, size);
       before = size;
       hosts.cluster.awaitRest();
-      Wait.pause(size > HostSettings.MAX_QUIESCENT.defaultValue() ? UNLOADING_MILLIS : 0);
+      Wait.pause(size > STAY_LOADED ? UNLOADING_MILLIS : 0);
       idle(hosts, size);
       send(size, "idle, threads", threads() - otherThreads);
       send(size, "idle, KB of heap per replica",
