@@ -117,7 +117,7 @@ class StateOnDiskTest {
     try (Warehouses all = new Warehouses(directory)) {
       all.start();
       all.restock(2, 1);
-      all.nodes.kill(2);
+      all.nodes.stop(2); // after a kill it might know of no decision, and begin with a snapshot
       all.restock(0, ITEMS);
       for (int node = 0; node < 2; node++) {
         all.snapshot(node);

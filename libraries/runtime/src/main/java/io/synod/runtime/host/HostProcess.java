@@ -147,6 +147,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     PeerAddress address = HostChecks.address(config);
     config.warnings().forEach(LOG::warn);
     new InheritedKeys(config).warnings().forEach(LOG::warn);
+    HostStore.refuseIfRetired(config); // its successor may have its port
     NodeStarter.warmUp();
     HostProcess host = new HostProcess(config, inputs, address, ListenAddress.free(config));
     host.run();

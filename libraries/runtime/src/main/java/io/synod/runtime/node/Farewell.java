@@ -59,6 +59,7 @@ final class Farewell {
         || core.leadership().awaitsSuccessor() && System.nanoTime() - successorUntil < 0) {
       timers.after(CHECK_NANOS, () -> check(successorUntil));
     } else {
+      core.layers().broadcast().markDecided(); // the next start need not fetch what it has
       done.complete(null);
     }
   }

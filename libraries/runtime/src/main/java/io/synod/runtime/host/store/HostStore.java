@@ -112,6 +112,11 @@ public final class HostStore implements AutoCloseable {
     return store;
   }
 
+  /** Changes nothing. */
+  public static void refuseIfRetired(NodeConfig config) throws StorageException {
+    new HostDirectory(config.data()).refuseIfRetired();
+  }
+
   private void startGuards() {
     stores.forEach(StoreWatch::start);
     StoreGuard.of(main).ifPresent(guard -> guard.extendTo(directory.root()));
