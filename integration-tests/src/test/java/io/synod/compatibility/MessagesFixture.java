@@ -80,7 +80,8 @@ final class MessagesFixture implements Fixture {
      * it in the handshake, or by its greeting, whose versions are -1, -2 and so on.
      */
     int gate() throws ReflectiveOperationException {
-      return this == CLIENT ? constant(HANDSHAKE, "MAX_VERSION") - (int) ClientMessage.Ping.GREETING
+      return this == CLIENT
+          ? constant(HANDSHAKE, "MAX_VERSION") - (int) ClientMessage.Ping.JOIN_GREETING
           : Feature.HIGHEST_LEVEL;
     }
 

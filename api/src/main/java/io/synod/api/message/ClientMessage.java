@@ -279,6 +279,7 @@ public sealed interface ClientMessage {
 
   /**
    * A node that is no member asks for its own addition. Needs the role that may change the members.
+   * Sent only after {@link Ping#JOIN_GREETING}.
    *
    * @param seat as {@link io.synod.api.membership.Seat#parse} reads it
    * @param expected the era that must be the last one; empty for any
@@ -306,6 +307,12 @@ public sealed interface ClientMessage {
      * answer it as usual.
      */
     public static final long GREETING = -1;
+
+    /**
+     * In place of a session: the caller wants to send {@link Join}. A node that reads that answers
+     * with an empty {@link Joining}; others answer as usual.
+     */
+    public static final long JOIN_GREETING = -2;
   }
 
   /** The answer to a ping. */

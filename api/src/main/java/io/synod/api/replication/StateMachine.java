@@ -176,6 +176,15 @@ public interface StateMachine {
     default boolean ignoresDataLimit() {
       return false;
     }
+
+    /**
+     * Any text that changes with code that must see every group, for example to write a
+     * {@link StateMachine#note note}. Never null, and the same for all groups that run this code.
+     * If it differs after a restart, a host starts the replicas that it had unloaded.
+     */
+    default String codeVersion() {
+      return "";
+    }
   }
 
   /** The further hooks of this state machine, never null. Must change nothing. */

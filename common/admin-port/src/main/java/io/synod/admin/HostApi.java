@@ -17,6 +17,7 @@ import io.synod.api.replication.StateComparison;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.Restoration;
+import io.synod.runtime.node.ReplicaLine;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import java.io.InputStream;
 import java.util.Map;
@@ -180,11 +181,11 @@ final class HostApi implements Served {
             : host.name() + " has no replica of " + name + ": ask one of " + group.hosts())));
   }
 
-  /** A replica that has stopped or is stuck has no status, but its group still has one. */
+  /** A replica that is stopped, stuck or unloaded has no status, but its group still has one. */
   CompletionStage<AdminResponse> group(AdminRequest request) {
     String name = name(request);
     CompletionStage<Map<String, Object>> local = Answers.within(Answers.SOON_SECONDS, "replica",
-        host.replica(name).thenCompose(found -> found
+        host.replica(name).thenCompose(found -> found.filter(node -> !ReplicaLine.isUnloaded(node))
             .map(node -> NodeApi.describe(node, () -> Health.GOOD))
             .orElse(CompletableFuture.completedFuture(null))))
         .exceptionally(failure -> Map.of("problem", AdminResponse.reason(failure)));

@@ -163,6 +163,6 @@ class StoreWithFilesTest {
     int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("f0");
     ByteBuffer.wrap(bytes).put(at, name.getBytes(StandardCharsets.UTF_8));
     assertThatThrownBy(() -> target.receive(SOURCE, last).append(bytes))
-        .hasMessageContaining("no plain name");
+        .hasMessageContaining("no plain path");
   }
 }

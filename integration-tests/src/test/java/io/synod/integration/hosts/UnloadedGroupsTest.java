@@ -8,6 +8,7 @@ import io.synod.api.host.GroupId;
 import io.synod.api.host.HostChange;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import java.lang.ref.WeakReference;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -84,23 +86,61 @@ class UnloadedGroupsTest {
   @Test
   void aRestartedHostIsReadyWithoutItsIdleGroupsAndLoadsThoseThatAreBehind() throws Exception {
     try (CounterHosts hosts = start()) {
-      List<String> groups = hosts.create("multi-paxos", "multi-paxos");
+      List<String> groups = hosts.create("multi-paxos", "multi-paxos", "multi-paxos");
       hosts.assertCountTo(1, groups);
       awaitUnloaded(groups);
       hosts.stop(3);
       hosts.assertCountTo(2, List.of("g1"));
-      int startsOfIdle = machines.get("g0").size();
+      int startsOfIdle = machines.get("g2").size(); // g0 is the sample
       int startsOfBehind = machines.get("g1").size();
 
       hosts.start(3);
       await().atMost(CounterHosts.PATIENCE).until(() -> machines.get("g1").size() > startsOfBehind
           && join(hosts.host(3).overview()).problems().isEmpty());
       hosts.untilAll(CounterHosts::isWhole);
-      assertThat(machines.get("g0")).hasSize(startsOfIdle);
+      assertThat(machines.get("g2")).hasSize(startsOfIdle);
 
       hosts.stop(1);
-      hosts.assertCountTo(2, List.of("g0"));
+      hosts.assertCountTo(2, List.of("g2"));
       hosts.assertCountTo(3, List.of("g1"));
+    }
+  }
+
+  @Test
+  void aReplicaThatAnswersWithoutWakingStaysLoaded() throws Exception {
+    try (CounterHosts hosts = start()) {
+      hosts.assertCountTo(1, hosts.create("multi-paxos", "multi-paxos"));
+      Node asked = hosts.replica("g0");
+      await().atMost(CounterHosts.PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
+        join(asked.status());
+        return inHeap("g1") == 0 && inHeap("g0") == 1;
+      });
+      assertThat(machines.get("g0")).hasSize(3);
+    }
+  }
+
+  @Test
+  void aHostThatRestartsWithOtherCodeStartsAllItsUnloadedReplicas() throws Exception {
+    try (CounterHosts hosts = start()) {
+      List<String> groups = hosts.create("multi-paxos", "multi-paxos", "multi-paxos");
+      hosts.assertCountTo(1, groups);
+      awaitUnloaded(groups);
+      hosts.stop(3);
+      Set<String> started = ConcurrentHashMap.newKeySet();
+      Function<GroupId, StateMachine> counters = hosts.machines;
+      hosts.machines = group -> {
+        started.add(group.name());
+        StateMachine counter = counters.apply(group);
+        return new ForwardingStateMachine() {
+          @Override
+          protected StateMachine inner() {
+            return counter;
+          }
+        };
+      };
+      hosts.start(3);
+      await().atMost(CounterHosts.PATIENCE).until(() -> started.containsAll(groups));
+      hosts.assertCountTo(2, groups);
     }
   }
 }

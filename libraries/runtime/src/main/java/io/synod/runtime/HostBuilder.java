@@ -133,9 +133,10 @@ public final class HostBuilder {
   }
 
   /**
-   * Tells the application of each replica that has started here, so that it can add its listeners.
-   * Runs as a callback. {@link Node#stopped} completes when the replica has moved away. A replica
-   * with a listener is never unloaded.
+   * Tells the application of each replica here, so that it can add its listeners: when it has
+   * started, or if it stays unloaded after a restart, at once. It is not told again when a replica
+   * is loaded. Runs as a callback. {@link Node#stopped} completes when the replica has moved away.
+   * A replica with a listener is never unloaded.
    */
   public HostBuilder onReplica(BiConsumer<GroupId, Node> listener) {
     onReplica = Objects.requireNonNull(listener, "listener");

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -157,10 +158,13 @@ public record HostContext(
     /**
      * Only on its own loop: as {@link #stop}, if nothing else is using it, and if its users will
      * not notice that another start takes its place. Returns whether it stops.
+     *
+     * @param idleSinceNanos it refuses if it was asked anything later
      */
-    default boolean unload() {
-      return false;
-    }
+    boolean unload(long idleSinceNanos);
+
+    /** Stands for the release and the code of the state machine; empty while it starts. */
+    OptionalInt code();
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */
     void stop();

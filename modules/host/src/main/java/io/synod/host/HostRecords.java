@@ -80,7 +80,8 @@ public final class HostRecords {
         return () -> erase(number);
       } else if (tag == 'U') {
         long number = in.readLong();
-        Unloaded rest = new Unloaded(in.readLong(), InstanceId.of(in.readLong()), in.readBoolean());
+        Unloaded rest = new Unloaded(
+            in.readLong(), InstanceId.of(in.readLong()), in.readBoolean(), in.readInt());
         return () -> unloaded.put(number, rest);
       } else if (tag == 'L') {
         long number = in.readLong();
@@ -154,6 +155,7 @@ public final class HostRecords {
       out.writeLong(same.version());
       out.writeLong(same.decided().number());
       out.writeBoolean(same.led());
+      out.writeInt(same.code());
     });
   }
 

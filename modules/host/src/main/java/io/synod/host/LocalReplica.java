@@ -141,6 +141,10 @@ final class LocalReplica implements ReplicaPlan.Link {
     return !isWaiting() && lastReport().health().isReady();
   }
 
+  boolean hasEnded() {
+    return stage instanceof Ended;
+  }
+
   boolean isWaiting() {
     return stage instanceof Waiting;
   }
@@ -162,13 +166,21 @@ final class LocalReplica implements ReplicaPlan.Link {
     reviewStanding();
   }
 
+  /** It is unloaded, but the host shall start it and wait for it, as after any restart. */
+  void mistrust() {
+    stage = new Waiting();
+    report = ReplicaReport.WAITING;
+    standing = Standing.STARTING;
+  }
+
   /** Asks its node to stop, which may refuse. */
-  void unload() {
+  void unload(long idleSinceNanos) {
     if (stage instanceof Started started) {
       HostContext.Running loop = started.loop();
       stage = new Unloading(loop, Optional.empty(), new ArrayList<>());
       loop.post(replica -> {
-        Optional<Unloaded> rest = replica.asUnloaded().filter(any -> loop.unload());
+        Optional<Unloaded> rest = loop.code().stream().boxed().findAny()
+            .flatMap(replica::asUnloaded).filter(any -> loop.unload(idleSinceNanos));
         context.environment().post(() -> onUnloading(started, rest));
       });
     }

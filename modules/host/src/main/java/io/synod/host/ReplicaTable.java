@@ -57,6 +57,7 @@ final class ReplicaTable {
   /** The numbers of the copies that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
   private final IdleReplicas idle;
+  private final CodeSamples samples = new CodeSamples();
   /** The last level that the replicas have been told, or are about to be. */
   private int level;
 
@@ -120,7 +121,8 @@ final class ReplicaTable {
     LocalReplica replica = new LocalReplica(context, owner, group, copy,
         records.created().containsKey(copy.number())
             ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW);
-    records.unloaded(copy.number()).ifPresent(replica::rest);
+    records.unloaded(copy.number()).filter(rest -> !samples.takes(replica, rest.code()))
+        .ifPresent(replica::rest);
     if (replica.unloaded().isPresent()) {
       context.environment().staysUnloaded(group, copy);
     }
@@ -140,6 +142,7 @@ final class ReplicaTable {
 
   void ended(LocalReplica replica) {
     startedAt.remove(replica);
+    idle.touch(replica);
     if (!byNumber.containsKey(replica.copy().number())) {
       erase(replica.copy().number());
     } else if (replica.isWaiting()) {
@@ -233,7 +236,18 @@ final class ReplicaTable {
     return mayStart.test(replica.group());
   }
 
+  private void startAllThatRan(int code) {
+    for (LocalReplica replica : byNumber.values()) {
+      if (replica.unloaded().filter(rest -> rest.code() == code).isPresent()) {
+        replica.mistrust();
+        waiting.add(replica);
+        unsettled.add(replica);
+      }
+    }
+  }
+
   void reported(LocalReplica replica) {
+    samples.review(this::startAllThatRan);
     unsettled.add(replica);
     idle.touch(replica);
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
@@ -276,7 +290,7 @@ final class ReplicaTable {
     }
   }
 
-  /** Each group decides an entry for a new level, so the resting ones learn of it gradually. */
+  /** Each loaded group decides an entry for a new level, so the resting ones learn gradually. */
   void followLevel() {
     if (level != records.entries().level()) {
       level = records.entries().level();
@@ -312,6 +326,7 @@ final class ReplicaTable {
         next.remove();
       }
     }
+    samples.review(this::startAllThatRan);
     startMore();
     if (records.entries().has(Feature.UNLOADED_REPLICAS) && !context.environment().isBusy()) {
       idle.unloadSome();

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * What the application gives a host.
  *
  * @param machines makes a new, empty state machine for a replica of that group
- * @param onReplica is told of each replica that has started
+ * @param onReplica is told once of each replica
  */
 public record HostInputs(HostAssembly assembly, Function<GroupId, StateMachine> machines,
     List<Function<GroupId, NodeObserver>> observers, Optional<Executor> executor,

@@ -69,6 +69,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -349,8 +350,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   @Override
   public void erase(long number, Runnable then) {
-    lines.end(number);
     parts.background().execute(() -> {
+      lines.end(number); // may run callbacks
       try {
         store.erase(number);
         then.run();
@@ -442,8 +443,9 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   private ReplicaLines newLines() {
     return new ReplicaLines(new ReplicaLine.Host(parts.callbacks(), client.access(), resources(),
-        parts.queueBytes() / 2, config.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT)),
-        number -> post(() -> core.load(number)), inputs.onReplica());
+        new AtomicLong(parts.queueBytes() / 2),
+        config.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT)),
+        number -> post(() -> core.load(number)), inputs.onReplica(), parts.background());
   }
 
   private HostClients newClients() {

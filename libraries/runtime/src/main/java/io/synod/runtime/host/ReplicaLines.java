@@ -8,6 +8,7 @@ import io.synod.runtime.node.ReplicaLine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -17,8 +18,11 @@ final class ReplicaLines {
   private final ReplicaLine.Host host;
   private final LongConsumer load;
   private final BiConsumer<GroupId, Node> onReplica;
+  private final Executor background;
 
-  ReplicaLines(ReplicaLine.Host host, LongConsumer load, BiConsumer<GroupId, Node> onReplica) {
+  ReplicaLines(ReplicaLine.Host host, LongConsumer load, BiConsumer<GroupId, Node> onReplica,
+      Executor background) {
+    this.background = background;
     this.host = host;
     this.load = load;
     this.onReplica = onReplica;
@@ -41,7 +45,7 @@ final class ReplicaLines {
   void openUnloaded(GroupEntry group, Copy copy) {
     ReplicaLine line = open(group, copy);
     line.unloadIf(() -> true);
-    announce(group, line);
+    background.execute(() -> announce(group, line)); // the host's loop runs no callbacks
   }
 
   void announce(GroupEntry group, ReplicaLine line) {

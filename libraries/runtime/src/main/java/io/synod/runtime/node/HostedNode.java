@@ -6,6 +6,7 @@ import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Slot;
@@ -51,7 +52,9 @@ import io.synod.serving.host.ServingReplica;
 import io.synod.serving.space.QueueSpace;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,6 +84,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private volatile NodeHandle handle;
+  private volatile String machineClass;
   private LogNode node;
   private Shutdown shutdown;
   private ReplicaShare share;
@@ -210,6 +214,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
         replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
+    machineClass = machine.getClass().getName();
     node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), commons);
     shutdown = new Shutdown(toString(), threads, node.resources());
@@ -228,7 +233,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         Optional.of(parts.client().group(plan.group().id().name())));
     node.whenRestored(() -> {
       line.loaded(handle);
-      started.complete(new Started(plan.group().id(), line.handle(), node.clients(),
+      started.complete(new Started(plan.group().id(), line.handle(), line.watching(node.clients()),
           (backup, time) -> handle.holdForBackup(machine, backup, time)));
     });
   }
@@ -327,8 +332,15 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   @Override
-  public boolean unload() {
-    isUnloaded = started.isDone()
+  public OptionalInt code() {
+    return Optional.ofNullable(handle).flatMap(NodeHandle::codeVersion).stream()
+        .mapToInt(version -> Objects.hash(Release.current().toString(), machineClass, version))
+        .findAny();
+  }
+
+  @Override
+  public boolean unload(long idleSinceNanos) {
+    isUnloaded = started.isDone() && !line.wasUsedAfter(idleSinceNanos)
         && line.unloadIf(() -> !threads.loop().hasTasks() && !node.isInUse());
     if (isUnloaded) {
       stop();

@@ -47,6 +47,10 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit {
     this.ofHost = ofHost;
   }
 
+  ReplicaLine line() {
+    return line;
+  }
+
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
     return line.pass(command, NodeHandle::submit, ReplicaLine.Refusal::ofCommand);
@@ -150,7 +154,7 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit {
 
   @Override
   public void removeListener(NodeListener listener) {
-    line.tell(node -> node.removeListener(listener));
+    line.tellIfUsed(node -> node.removeListener(listener));
   }
 
   @Override

@@ -1,12 +1,14 @@
 package io.synod.runtime.node;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.message.ClientMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
+import io.synod.api.transport.ClientReceiver;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.serving.LoopTask;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,7 +38,7 @@ public final class ReplicaLine {
   /** By number, so that the timer of a call does not keep its bytes. */
   private final Map<Long, Call> waiting = new LinkedHashMap<>();
   private long calls;
-  private long waitingBytes;
+  private volatile long usedAtNanos = System.nanoTime();
   private State state = State.STARTING;
   /** Null while it starts or is unloaded. One that has stopped still answers. */
   private NodeHandle node;
@@ -45,10 +48,10 @@ public final class ReplicaLine {
   /**
    * What the lines of a host share.
    *
-   * @param waitingBytes limits the calls that wait for one replica
+   * @param room the bytes that are left for calls that wait; the last one may overdraw it
    */
   public record Host(CallbackExecutor callbacks, ClusterAccess client, NodeResources resources,
-      long waitingBytes, long timeoutNanos) {}
+      AtomicLong room, long timeoutNanos) {}
 
   /** Why a call has not reached a node. */
   record Refusal(Reason reason, String why) {
@@ -75,6 +78,37 @@ public final class ReplicaLine {
   /** Also while it is being loaded again. */
   public synchronized boolean isUnloaded() {
     return state == State.UNLOADED;
+  }
+
+  /** Whether that is the handle of a replica which a question would have to load. */
+  public static boolean isUnloaded(Node node) {
+    return node instanceof ReplicaHandle handle && handle.line().isUnloaded();
+  }
+
+  /** Requests that are answered at once do not wake a replica, but they need its node. */
+  boolean wasUsedAfter(long nanos) {
+    return usedAtNanos - nanos > 0;
+  }
+
+  /** The same receiver, whose messages count as use. */
+  ClientReceiver watching(ClientReceiver clients) {
+    return new ClientReceiver() {
+      @Override
+      public void onClientMessage(ClientLink client, ClientMessage message) {
+        usedAtNanos = System.nanoTime();
+        clients.onClientMessage(client, message);
+      }
+
+      @Override
+      public void onClientClosed(ClientLink client) {
+        clients.onClientClosed(client);
+      }
+
+      @Override
+      public boolean isMember(String id) {
+        return clients.isMember(id);
+      }
+    };
   }
 
   /** On the loop of that node. */
@@ -114,7 +148,7 @@ public final class ReplicaLine {
   private List<Call> drain() {
     List<Call> all = List.copyOf(waiting.values());
     waiting.clear();
-    waitingBytes = 0;
+    all.forEach(call -> host.room.addAndGet(call.bytes));
     return all;
   }
 
@@ -137,19 +171,22 @@ public final class ReplicaLine {
   /** For a call with bytes of the caller, which gets an outcome in any case. */
   synchronized <T> CompletionStage<T> pass(byte[] bytes,
       BiFunction<NodeHandle, byte[], CompletionStage<T>> call, Function<Refusal, T> otherwise) {
+    usedAtNanos = System.nanoTime();
     if (node != null) {
       return call.apply(node, bytes);
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     Consumer<CompletionStage<T>> tell = stage -> stage.whenComplete(
         (value, failure) -> host.callbacks.run(() -> complete(result, value, failure)));
-    byte[] copy = bytes.clone();
+    boolean fits = host.room.get() > 0;
+    byte[] copy = fits ? bytes.clone() : bytes;
     Call later = new Call(LoopTask.BASE_WEIGHT + bytes.length,
         to -> tell.accept(CompletableFuture.completedStage(copy)
             .thenCompose(own -> call.apply(to, own))),
         refusal -> tell.accept(CompletableFuture.completedStage(refusal).thenApply(otherwise)));
-    if (waitingBytes >= host.waitingBytes) {
-      later.refused.accept(new Refusal(Reason.OVERLOADED, "too many requests wait for " + this));
+    if (!fits) {
+      later.refused.accept(new Refusal(Reason.OVERLOADED,
+          "too many requests wait for idle replicas that the host of " + this + " must load"));
     } else {
       long number = add(later);
       CompletableFuture.delayedExecutor(host.timeoutNanos, TimeUnit.NANOSECONDS, Runnable::run)
@@ -167,9 +204,20 @@ public final class ReplicaLine {
     }
   }
 
-  /** For a call that stops the node. It blocks only if there is one. */
+  /** The same for a call that undoes another, and so loads no node. */
+  synchronized void tellIfUsed(Consumer<NodeHandle> call) {
+    if (node != null || !waiting.isEmpty()) {
+      tell(call);
+    }
+  }
+
+  /** For a call that stops the node. Blocks until then, but gives up on one that does not load. */
   void end(Consumer<NodeHandle> call) {
-    ifLoaded(now -> now).ifPresentOrElse(call, () -> tell(call));
+    ifLoaded(now -> now).ifPresentOrElse(call, () -> {
+      tell(call);
+      stopped.exceptionally(failure -> null)
+          .completeOnTimeout(null, host.timeoutNanos, TimeUnit.NANOSECONDS).join();
+    });
   }
 
   private long add(Call call) {
@@ -180,7 +228,7 @@ public final class ReplicaLine {
         load.run();
       }
       waiting.put(calls, call);
-      waitingBytes += call.bytes;
+      host.room.addAndGet(-call.bytes);
     }
     return calls++;
   }
@@ -188,7 +236,7 @@ public final class ReplicaLine {
   private synchronized void expire(long number) {
     Call call = waiting.remove(number);
     if (call != null) {
-      waitingBytes -= call.bytes;
+      host.room.addAndGet(call.bytes);
       call.refused.accept(new Refusal(Reason.UNAVAILABLE, this + " was idle, and its host has not"
           + " loaded it again in time. If thousands of groups wake at once, raise"
           + " synod.host.max-quiescent"));

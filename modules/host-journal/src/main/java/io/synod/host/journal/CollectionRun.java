@@ -72,7 +72,7 @@ final class CollectionRun {
     if (rewrites) {
       begin();
     }
-    live.read(readers, (place, isCold, record) -> {
+    live.read(readers, (place, record) -> {
       if (after.isEmpty()) {
         begin();
       }

@@ -23,7 +23,7 @@ final class Selection {
 
   /** Gets each owner's records once, in order. */
   interface Receiver {
-    void record(Places.Place place, boolean isCold, SharedRecord record) throws StorageException;
+    void record(Places.Place place, SharedRecord record) throws StorageException;
   }
 
   /** Both journals. */
@@ -62,7 +62,7 @@ final class Selection {
     }
     for (Map.Entry<Long, Range> span : inMain.entrySet()) {
       readers.main.read(span.getValue().first, span.getValue().last,
-          (at, bytes) -> offer(at, at, false, SharedRecord.decode(bytes), receiver));
+          (at, bytes) -> offer(at, at, SharedRecord.decode(bytes), receiver));
     }
     if (missingBytes != 0) {
       throw Damage.of("its live records differ by " + missingBytes + " bytes from those written");
@@ -72,17 +72,17 @@ final class Selection {
   private void copy(long at, ByteBuffer bytes, Receiver receiver) throws StorageException {
     SharedRecord record = SharedRecord.decode(bytes);
     if (record.kind() == Kind.COPY) {
-      offer(record.number(), at, true, record.original(), receiver);
+      offer(record.number(), at, record.original(), receiver);
     }
   }
 
-  private void offer(long position, long at, boolean isCold, SharedRecord record, Receiver receiver)
+  private void offer(long position, long at, SharedRecord record, Receiver receiver)
       throws StorageException {
     if (record.kind().hasOwner()
         && position >= wanted.getOrDefault(record.number(), Long.MAX_VALUE)) {
       wanted.put(record.number(), position + 1);
       missingBytes -= Span.size(record.body().remaining());
-      receiver.record(Places.Place.of(position, at, record), isCold, record);
+      receiver.record(Places.Place.of(position, at, record), record);
     }
   }
 }

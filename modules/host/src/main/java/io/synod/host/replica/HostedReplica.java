@@ -385,12 +385,12 @@ public final class HostedReplica implements MessageHandler {
    * the same log, so a group in which one is behind always has a node that knows it. A group with a
    * master would need that for the start.
    */
-  public Optional<Unloaded> asUnloaded() {
+  public Optional<Unloaded> asUnloaded(int code) {
     GroupEntry group = variant.entry();
     boolean mayStop = reported.resting() && reported.health().equals(Health.GOOD)
         && activity.couldRestart() && mayWaitWithRounds() && isIntroduced()
         && !group.usesMaster() && group.shape().resolved().isPresent();
-    return Optional.of(new Unloaded(group.version(), log.decided(), log.leading()))
+    return Optional.of(new Unloaded(group.version(), log.decided(), log.leading(), code))
         .filter(any -> mayStop);
   }
 

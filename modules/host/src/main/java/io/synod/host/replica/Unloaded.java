@@ -11,8 +11,9 @@ import io.synod.api.node.Health;
  *
  * @param version that of the group's entry, which the replica had nothing left to do for
  * @param decided the end of its log, which all peers had reported, too
+ * @param code stands for the release and the code of the state machine that it ran
  */
-public record Unloaded(long version, InstanceId decided, boolean led) {
+public record Unloaded(long version, InstanceId decided, boolean led, int code) {
   private static final ReplicaReport LEADING =
       new ReplicaReport(ReplicaReport.State.LEADING, true, Health.GOOD);
   private static final ReplicaReport FOLLOWING =

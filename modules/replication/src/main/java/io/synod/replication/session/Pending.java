@@ -14,6 +14,8 @@ final class Pending {
   long sequence;
   /** The client has all results below this sequence. */
   long answered;
+  /** The last sequence of the entry that it was sent in; 0 until then. */
+  long lastOfEntry;
   /** Null when its time is over. */
   PendingCommands.Waiter waiter;
   /** Null for the usual one. */

@@ -137,26 +137,32 @@ public final class PendingCommands {
     if (first.route == null ? !intake.forwarder().offer(entry) : !first.route.send(entry)) {
       return false;
     }
+    first.lastOfEntry = first.sequence + Math.max(0, run.size() - 1);
     sent.add(unsent.remove());
     for (int i = 1; i < run.size(); i++) {
       Pending next = unsent.remove();
       if (next.stage == Stage.ADMITTED) {
         markEntered(next);
       }
+      next.lastOfEntry = first.lastOfEntry;
       sent.add(next);
     }
     return true;
   }
 
-  /** The payloads of as many of the first unsent commands as may share an entry. */
+  /**
+   * The payloads of as many of the first unsent commands as may share an entry. A run is repeated
+   * as it was, so that the leader knows the copy by its bytes.
+   */
   private List<byte[]> nextRun() {
     RunLimit limit = intake.runLimit();
     int most = Math.min(unsent.size(), limit.commands());
     List<byte[]> run = new ArrayList<>(most);
     long size = CommandRun.HEADER;
     long room = intake.throttle().room();
+    long lastOfEntry = unsent.element().lastOfEntry;
     for (Pending next : unsent) {
-      byte[] payload = next.forRun();
+      byte[] payload = next.lastOfEntry == lastOfEntry ? next.forRun() : null;
       boolean mayGo = next.stage == Stage.ENTERED || next.stage == Stage.ADMITTED && room-- > 0
           && !intake.throttle().isTooLate(next.deadlineNanos);
       if (payload == null || !mayGo || run.size() == most

@@ -81,6 +81,15 @@ class CommandRunsTest {
   }
 
   @Test
+  void aRunIsSentAgainAsItWas() {
+    PendingCommands commands = send(1, 1);
+    commands.rewind();
+    commands.add(new Pending(0, 0, new byte[1], DEADLINE, null));
+    commands.sendPending();
+    assertThat(entries).hasToString("[[1, 2], [1, 2], [3]]");
+  }
+
+  @Test
   void belowItsLevelEachCommandHasItsOwnEntry() {
     level--;
     send(1, 1);

@@ -329,10 +329,14 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
    * queue.
    */
   private void abandonQueued() {
+    for (LoopTask task = nextAbandoned(); task != null; task = nextAbandoned()) {
+      task.abandoned(); // may run a callback, so no lock is held
+    }
+  }
+
+  private LoopTask nextAbandoned() {
     synchronized (afterwards) {
-      for (LoopTask task = queue.poll(); task != null; task = queue.poll()) {
-        task.abandoned();
-      }
+      return queue.poll();
     }
   }
 

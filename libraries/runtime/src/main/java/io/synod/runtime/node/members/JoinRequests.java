@@ -7,6 +7,7 @@ import io.synod.api.membership.Seat;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Join;
 import io.synod.api.message.ClientMessage.Joining;
+import io.synod.api.message.ClientMessage.Ping;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.ClientReceiver.ClientLink;
@@ -33,6 +34,8 @@ public final class JoinRequests implements ClientReceiver {
   public void onClientMessage(ClientLink client, ClientMessage message) {
     if (message instanceof Join join) {
       add(client, join);
+    } else if (message instanceof Ping ping && ping.session() == Ping.JOIN_GREETING) {
+      client.send(new Joining("", Optional.empty()));
     } else {
       clients.onClientMessage(client, message);
     }

@@ -1,11 +1,15 @@
 package io.synod.runtime.node.members;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Join;
 import io.synod.api.message.ClientMessage.Joining;
+import io.synod.api.message.ClientMessage.Ping;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
+import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
@@ -25,6 +29,8 @@ import java.util.function.Consumer;
  * @param steps hears what the change waits for, on a thread of the transport
  */
 record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
+  private static final long ANSWER_SECONDS = 10;
+
   /** Asks the first of these that takes the call. Blocks until the outcome is known. */
   ChangeOutcome at(List<PeerAddress> members) {
     List<String> failures = new ArrayList<>();
@@ -32,10 +38,16 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
         config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class), config.cluster(),
         KryoCodec::new, config.settings())) {
       for (PeerAddress member : members) {
-        Answers answers = new Answers(member, steps, new CompletableFuture<>());
+        Answers answers =
+            new Answers(member, steps, new CompletableFuture<>(), new CompletableFuture<>());
         try {
-          transport.connect(member, answers).toCompletableFuture().join().send(request);
-          return answers.outcome.join();
+          ClientLink link = transport.connect(member, answers).toCompletableFuture().join();
+          link.send(new Ping(Ping.JOIN_GREETING));
+          if (answers.takesJoins.completeOnTimeout(false, ANSWER_SECONDS, SECONDS).join()) {
+            link.send(request);
+            return answers.outcome.join();
+          }
+          failures.add(member + " does not answer, or its release takes no such request");
         } catch (CompletionException e) {
           failures.add(e.getCause().getMessage());
         }
@@ -49,12 +61,14 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
             + " certificate also names an admin: see 'synod keys node --admin'" : ""));
   }
 
-  private record Answers(
-      PeerAddress member, Consumer<String> steps, CompletableFuture<ChangeOutcome> outcome)
+  private record Answers(PeerAddress member, Consumer<String> steps,
+      CompletableFuture<Boolean> takesJoins, CompletableFuture<ChangeOutcome> outcome)
       implements ClientTransport.Listener {
     @Override
     public void onMessage(ClientMessage message) {
-      if (message instanceof Joining joining) {
+      if (!takesJoins.isDone()) {
+        takesJoins.complete(message instanceof Joining);
+      } else if (message instanceof Joining joining) {
         joining.outcome().ifPresentOrElse(outcome::complete, () -> steps.accept(joining.step()));
       } else if (message instanceof ClientMessage.Refusal refusal) {
         outcome.complete(new ChangeOutcome.Refused("nothing was changed: " + refusal.reason()));
@@ -63,8 +77,9 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
 
     @Override
     public void onClosed() {
+      takesJoins.complete(false);
       outcome.complete(new ChangeOutcome.Indeterminate("the connection to " + member + " has ended"
-          + " without an answer. That member has stopped, or its release takes no such request"));
+          + " without an answer. Look at 'synod members' before you try again"));
     }
   }
 }

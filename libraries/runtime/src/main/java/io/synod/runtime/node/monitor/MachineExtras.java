@@ -23,8 +23,9 @@ public final class MachineExtras {
   private boolean wasAsked;
   private long heapBytes;
   private volatile boolean ignoresDataLimit;
+  private volatile Optional<String> codeVersion = Optional.empty();
 
-  private record Answers(long heapBytes, boolean ignoresDataLimit) {}
+  private record Answers(long heapBytes, boolean ignoresDataLimit, String codeVersion) {}
 
   /** {@code ofProcess} counts the bytes of all states that share this node's heap. */
   public MachineExtras(
@@ -44,19 +45,30 @@ public final class MachineExtras {
     askedAfter = snapshots.newest();
     calls.tryTo("extras()", () -> {
       StateMachine.Extras extras = machine.extras();
-      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit());
-    }, this::take, thrown -> take(new Answers(0, false)));
+      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit(),
+          extras.codeVersion());
+    }, this::take, thrown -> take(new Answers(0, false, "")));
   }
 
   private void take(Answers answers) {
-    ofProcess.addAndGet(answers.heapBytes - heapBytes);
-    heapBytes = answers.heapBytes;
+    count(answers.heapBytes);
     ignoresDataLimit = answers.ignoresDataLimit;
+    codeVersion = Optional.of(String.valueOf(answers.codeVersion));
+  }
+
+  private void count(long bytes) {
+    ofProcess.addAndGet(bytes - heapBytes);
+    heapBytes = bytes;
+  }
+
+  /** Empty until the state machine has answered. Any thread. */
+  public Optional<String> codeVersion() {
+    return codeVersion;
   }
 
   /** The node has stopped. */
   public void close() {
-    take(new Answers(0, ignoresDataLimit));
+    count(0);
   }
 
   /** Any thread. */

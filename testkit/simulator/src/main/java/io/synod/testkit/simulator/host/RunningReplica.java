@@ -53,6 +53,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** One start of a replica: what {@code HostedNode} is in the runtime. */
@@ -300,7 +301,12 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   }
 
   @Override
-  public boolean unload() {
+  public OptionalInt code() {
+    return OptionalInt.of(0);
+  }
+
+  @Override
+  public boolean unload(long idleSinceNanos) {
     isUnloaded = !group.isInspected();
     if (isUnloaded) {
       world.log(() -> this + " is unloaded");
