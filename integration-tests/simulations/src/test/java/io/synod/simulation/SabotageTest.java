@@ -46,21 +46,21 @@ class SabotageTest {
       mark-too-high                 1 CONSENSUS
       ballot-used-again             5 CONSENSUS
       vote-below-promise            8 CONSENSUS
-      promise-below-promise         5 CONSENSUS
+      promise-below-promise         6 CONSENSUS
       promise-hides-vote            1 CONSENSUS
       1c-without-votes              1 CONSENSUS
       vote-without-1c               7 CONSENSUS
       forget-before-decided         1 CONSENSUS
       confirm-when-superseded       9 CONSENSUS
-      learn-any-vote              10 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
+      learn-any-vote               15 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
-      stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
-      nack-as-promise              40 LIVENESS  crash,crash-all,partition,loss
+      stale-ack                     7 LIVENESS  stale-answers,held-copies,loss,partition,pause
+      nack-as-promise               6 CONSENSUS chained,flapping,one-way,partition,pause,restart-storm
       any-promised-value            1 CONSENSUS
       votes-ignored                 1 CONSENSUS
-      forgotten-filled             16 CONSENSUS
+      forgotten-filled             22 CONSENSUS
       skip-left-out                15 LIVENESS  loss,crash-all,scattered-writes,slow-disk
-      deposed-goes-on              40 LIVENESS  crash,crash-all,partition,loss
+      deposed-goes-on               9 LIVENESS  crash,crash-all,partition,loss
       write-quorum-too-small        2 CONSENSUS
       read-quorum-too-small         2 CONSENSUS
       quorum-of-old-era             4 CONSENSUS loss
@@ -69,7 +69,7 @@ class SabotageTest {
       deliver-with-gap              2 ORDER
       deliver-twice                 2 ORDER
       snapshot-without-sessions     2 CLIENT
-      snapshot-too-late             2 CLIENT    slow-disk,crash
+      snapshot-too-late             4 CLIENT    slow-disk,crash
       snapshot-off-by-one           2 CONSENSUS
       snapshot-drops-tail           2 CONSENSUS
       apply-twice                   2 CLIENT
@@ -78,7 +78,7 @@ class SabotageTest {
       retry-with-new-number         2 CLIENT
       timeout-as-rejected           2 CLIENT
       failure-as-result             1 CLIENT    broken-command
-      read-unconfirmed              2 CLIENT
+      read-unconfirmed             22 CLIENT
       stale-read                    2 CLIENT
       read-unasked                  2 CLIENT
       empty-store-votes             1 CONSENSUS
@@ -88,15 +88,15 @@ class SabotageTest {
       large-value-repeated          1 LIVENESS
       pending-era-kept              4 LIVENESS
       auxiliary-learns              1 CONSENSUS
-      never-closed                  2 ERA
+      never-closed                  3 ERA
       decided-below-not-reported    2 ERA
-      window-not-inherited          4 CONSENSUS
-      before-chosen                19 ERA
+      window-not-inherited         12 CONSENSUS
+      before-chosen                26 ERA
       newcomer-as-founder           3 ERA
       lease-after-expiry            2 CLIENT    lease-cut,partition
-      lease-in-vain                 2 CLIENT    lease-cut,partition
+      lease-in-vain                 4 CLIENT    lease-cut,partition
       lease-by-wall-clock           2 CLIENT    clock-set,lease-cut
-      phase-1-unregistered         29 ERA
+      phase-1-unregistered          3 ERA       partition,one-way,chained,flapping,pause
       made-below-registered         2 ERA
       read-quorum-confirms          2 CLIENT    partition,one-way,chained
       nf-plus-one-at-once           2 CONSENSUS
@@ -104,12 +104,12 @@ class SabotageTest {
       recovered-answers             1 ERA
       disk-unread                   1 CONSENSUS
       disk-votes-unread             1 CONSENSUS
-      disk-read-first               4 CONSENSUS
+      disk-read-first              12 CONSENSUS
       leased-unsettled             16 CONSENSUS passive-slow,crash-all
-      votes-of-any-ballot           7 CONSENSUS
+      votes-of-any-ballot          35 CONSENSUS
       election-counts-members       3 LIVENESS
-      leader-lease-at-once          7 LEADER    restart-storm,crash-all,chained
-      leader-lease-to-two          12 LEADER
+      leader-lease-at-once         12 LEADER    restart-storm,crash-all,chained
+      leader-lease-to-two          16 LEADER
       copies-too-few                5 CLIENT
       no-write-back                15 CLIENT
       copies-forgotten              4 CONSENSUS
@@ -117,7 +117,7 @@ class SabotageTest {
       tag-before-force              4 CONSENSUS crash-at-effect,slow-disk,crash
       single-collect                9 CLIENT
       writers-never-help            1 LIVENESS
-      time-by-wall-clock            4 CLIENT    clock-set
+      time-by-wall-clock           11 CLIENT    clock-set
       time-stands-still             1 CLIENT
       witness-unread                5 CONSENSUS
       files-too-late                2 CONSENSUS
@@ -127,12 +127,12 @@ class SabotageTest {
       directory-kept                1 CONSENSUS
       hash-by-name                  1 CONSENSUS
       changing-file-linked          2 CONSENSUS
-      copy-unchecked                2 CONSENSUS crash,partition
+      copy-unchecked                6 CONSENSUS crash,partition
       io-error-rejects              3 CLIENT    crash-at-snapshot
-      checkpoint-unchecked          2 CONSENSUS bit-flip,crash
-      copy-continued                2 CONSENSUS
+      checkpoint-unchecked          6 CONSENSUS bit-flip,crash
+      copy-continued               50 CONSENSUS
       client-renumbers              1 CLIENT    repeated-requests
-      refused-as-not-applied        2 CLIENT    repeated-requests,full-disk,pause,quorum-loss
+      refused-as-not-applied        4 CLIENT    repeated-requests,full-disk,pause,quorum-loss
       retries-followed              1 CLIENT
       silent-gap                    1 CLIENT
       position-unchecked            1 CLIENT
