@@ -161,10 +161,14 @@ public record HostContext(
      *
      * @param idleSinceNanos it refuses if it was asked anything later
      */
-    boolean unload(long idleSinceNanos);
+    default boolean unload(long idleSinceNanos) {
+      return false;
+    }
 
     /** Stands for the release and the code of the state machine; empty while it starts. */
-    OptionalInt code();
+    default OptionalInt code() {
+      return OptionalInt.empty();
+    }
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */
     void stop();
