@@ -52,10 +52,10 @@ class SabotageTest {
       vote-without-1c               7 CONSENSUS
       forget-before-decided         1 CONSENSUS
       confirm-when-superseded       9 CONSENSUS
-      learn-any-vote               15 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
+      learn-any-vote              15 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
       stale-ack                     7 LIVENESS  stale-answers,held-copies,loss,partition,pause
-      nack-as-promise               6 CONSENSUS chained,flapping,one-way,partition,pause,restart-storm
+      nack-as-promise             6 CONSENSUS chained,flapping,one-way,partition,pause,restart-storm
       any-promised-value            1 CONSENSUS
       votes-ignored                 1 CONSENSUS
       forgotten-filled             22 CONSENSUS

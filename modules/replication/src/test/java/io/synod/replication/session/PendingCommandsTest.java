@@ -144,8 +144,8 @@ class PendingCommandsTest {
     assertThat(pendingCommands.answered(2, List.of(applied(7, "x")))).isFalse();
     assertThat(reported).isEmpty();
     pendingCommands.rewind();
-    assertThat(pendingCommands.answered(1, List.of(applied(7, "x")))).as("also while it waits to go again")
-        .isTrue();
+    assertThat(pendingCommands.answered(1, List.of(applied(7, "x"))))
+        .as("also while it waits to go again").isTrue();
     assertThat(pendingCommands.answered(1, List.of(applied(7, "x")))).as("a copy").isFalse();
   }
 
