@@ -72,6 +72,7 @@ final class SimulatedGroup implements ViolationReporter {
   private final SimulatedPassiveAcceptors passives;
   private final Optional<Workload> workload;
   private final Optional<LogConsumer> consumer;
+  private final LogHolders holders = new LogHolders();
   private final FarDeadline farDeadline = new FarDeadline();
   private final Map<NodeId, Integer> starts = new TreeMap<>();
   private final Map<NodeId, SimulatedClock> clocks = new TreeMap<>();
@@ -101,7 +102,7 @@ final class SimulatedGroup implements ViolationReporter {
       world.findings.loseData();
     });
     this.firsts = new FirstApplications(world.simulator);
-    List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras));
+    List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras, holders));
     world.recorder(id()).ifPresent(recorder -> {
       all.add(0, recorder); // so that a violation is recorded after its cause
       ledger.onChosen(recorder);
@@ -289,7 +290,7 @@ final class SimulatedGroup implements ViolationReporter {
         .forEach(failed::add);
     return !first.isMaster() && entry().isEmpty() || isDoomed()
         || eras.isFounded() && eras.without(failed).stream().allMatch(each -> VariantTraits
-            .of(variant).tolerance(each).tolerates(failed));
+            .of(variant).tolerance(each).tolerates(failed) && holders.remainWithout(each, failed));
   }
 
   /** An acceptor that has not reached the witness yet would wait for that one after a restart. */
