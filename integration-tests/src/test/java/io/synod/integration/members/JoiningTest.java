@@ -11,10 +11,13 @@ import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
 import io.synod.integration.harness.ThisJvm;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +82,33 @@ class JoiningTest {
     change(first, new Change.Add(Seat.parse(nodes.seats("n4") + "=learner")));
 
     eventually(() -> assertThat(Count.at(learner)).isEqualTo(3));
+  }
+
+  /** n1 has founded a cluster with three disks, and has added n2, which knows no members. */
+  private Node joinedOverDisks() throws Exception {
+    List<String> members = new ArrayList<>(List.of(nodes.seats("n1") + "=proposer"));
+    for (String disk : List.of("d1", "d2", "d3")) {
+      members.add(disk + "@disk://" + Files.createDirectory(directory.resolve(disk)));
+    }
+    String[] keys = {"synod.variant", "disk-paxos", "synod.passive.allowed", directory.toString()};
+    Node first = nodes.start("n1",
+        nodes.builder("n1", new Count(0), keys).set(MEMBERS, String.join(",", members)));
+    eventually(() -> Count.add(first, 1));
+    Node joined = nodes.startEmpty("n2", new Count(0), keys);
+    change(first, new Change.Add(Seat.parse(nodes.seats("n2") + "=proposer")));
+    return joined;
+  }
+
+  @Test
+  void aNodeWithoutAListGoesOnAloneWithThePassiveAcceptorsOfTheFounders() throws Exception {
+    Node joined = joinedOverDisks();
+    eventually(() -> Count.add(joined, 1));
+    Configuration members = join(joined.status()).configuration();
+    nodes.get("n1").close();
+
+    eventually(() -> Count.add(joined, 1));
+    assertThat(members.passive()).as("so that an emptied one does not count for n2")
+        .hasSize(3).allMatch(disk -> !disk.incarnation().equals(Incarnation.FIRST_STORE));
   }
 
   @Test

@@ -456,7 +456,8 @@ public final class PassiveAcceptorProxy {
   }
 
   private List<Message> state() {
-    return first == null && context.initialConfiguration().acceptors().contains(passive)
+    return first == null && (context.initialConfiguration().acceptors().contains(passive)
+        || configurations.activeConfiguration().votes(passive, Incarnation.FIRST_STORE, true))
         ? List.of(new AnnounceStore(context.incarnation()), progress()) : List.of(progress());
   }
 

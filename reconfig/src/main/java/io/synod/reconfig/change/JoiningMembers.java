@@ -214,7 +214,10 @@ final class JoiningMembers {
       return Suspension.of(wanted, member.id()) && before.isPresent() ? member.incarnation()
           : Incarnation.FIRST_STORE;
     } else if (!isNew(member.id()) && member.role().votes()) {
-      return before.orElseThrow().incarnation();
+      // A passive acceptor cannot say that it is a first store, and a new member never saw that.
+      Member kept = before.orElseThrow();
+      return kept.isProcess() ? kept.incarnation()
+          : tracker.voting(kept).orElse(kept.incarnation());
     }
     return tracker.store(member.id())
         .orElse(takesPresent(member) ? Incarnation.FIRST_STORE : member.incarnation());

@@ -251,11 +251,12 @@ final class NewStoreCheck {
 
   /**
    * A leader without a vote matters too, because after a loss of its store it might use a ballot
-   * twice.
+   * twice. A node that has joined without a list knows passive acceptors only from a later era.
    */
   private boolean matters(NodeId id) {
-    return initialQuorums.acceptors().contains(id)
-        || context.initialConfiguration().mayLead(id);
+    return initialQuorums.acceptors().contains(id) || context.initialConfiguration().mayLead(id)
+        || active.get().passive().stream().anyMatch(member -> member.id().equals(id)
+            && member.incarnation().equals(Incarnation.FIRST_STORE));
   }
 
   private void introduce(Collection<NodeId> peers) {
