@@ -1,7 +1,7 @@
 package io.synod.host;
 
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,13 +28,14 @@ final class CodeSamples {
   /** {@code changed} gets each code that its sample has not confirmed, once. */
   void review(IntConsumer changed) {
     open.entrySet().removeIf(sample -> {
-      OptionalInt now = sample.getValue().running().map(HostContext.Running::code)
-          .orElse(OptionalInt.empty());
-      boolean isKnown = now.isPresent() || sample.getValue().hasEnded();
-      if (isKnown && !now.equals(OptionalInt.of(sample.getKey()))) {
+      LocalReplica replica = sample.getValue();
+      Optional<Integer> now = replica.running().flatMap(HostContext.Running::code);
+      if (replica.hasEnded() || now.isPresent() && !now.get().equals(sample.getKey())) {
         changed.accept(sample.getKey());
+        return true;
       }
-      return isKnown;
+      // Until it is ready, the same code may still fail on its snapshot or its log.
+      return now.isPresent() && replica.lastReport().health().isReady();
     });
   }
 }

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -166,8 +165,8 @@ public record HostContext(
     }
 
     /** Stands for the release and the code of the state machine; empty while it starts. */
-    default OptionalInt code() {
-      return OptionalInt.empty();
+    default Optional<Integer> code() {
+      return Optional.empty();
     }
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */

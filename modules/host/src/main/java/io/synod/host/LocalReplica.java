@@ -179,8 +179,8 @@ final class LocalReplica implements ReplicaPlan.Link {
       HostContext.Running loop = started.loop();
       stage = new Unloading(loop, Optional.empty(), new ArrayList<>());
       loop.post(replica -> {
-        Optional<Unloaded> rest = loop.code().stream().boxed().findAny()
-            .flatMap(replica::asUnloaded).filter(any -> loop.unload(idleSinceNanos));
+        Optional<Unloaded> rest = loop.code().flatMap(replica::asUnloaded)
+            .filter(any -> loop.unload(idleSinceNanos));
         context.environment().post(() -> onUnloading(started, rest));
       });
     }

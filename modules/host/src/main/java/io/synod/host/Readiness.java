@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Is this host ready? It is when its replicas have caught up and vote, so that a rolling restart
  * may stop the next host. Two kinds of replica do not count, because they would take all hosts out
  * of service together: new ones, on which no group relies yet, and those of a group that is broken
- * everywhere.
+ * everywhere. An unloaded replica counts as caught up until a peer tells it otherwise.
  */
 final class Readiness {
 

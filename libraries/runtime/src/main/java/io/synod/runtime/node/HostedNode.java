@@ -54,7 +54,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -332,10 +331,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   @Override
-  public OptionalInt code() {
-    return Optional.ofNullable(handle).flatMap(NodeHandle::codeVersion).stream()
-        .mapToInt(version -> Objects.hash(Release.current().toString(), machineClass, version))
-        .findAny();
+  public Optional<Integer> code() {
+    return Optional.ofNullable(handle).flatMap(NodeHandle::codeVersion)
+        .map(version -> Objects.hash(Release.current().toString(), machineClass, version));
   }
 
   @Override

@@ -403,7 +403,6 @@ final class LogNode implements NodeKind<Node> {
   private void closeStore() {
     List<CompletableFuture<Void>> lastCall = new ArrayList<>(1);
     closeSnapshots(config, environment, last -> lastCall.add(worker.finish(last)));
-    threads.callbacks().watchdog().remove(worker);
     if (core.layers().machine() instanceof DiskStateMachine && !lastCall.get(0).isDone()) {
       lastCall.get(0).thenRun(storage()::close); // it may still write to its directory
     } else {

@@ -9,9 +9,9 @@ import io.synod.host.journal.SharedRecord.Kind;
 final class Owner {
   final long number;
   /** All of them, so that a later view need not search the journals. */
-  final Unread places = new Unread();
+  final RecordPlaces places = new RecordPlaces();
   /** A copy of these. Null once a view has read them, or was closed. */
-  Unread unread;
+  RecordPlaces unread;
   /** Null if none is open. */
   View view;
   private Run oldest;

@@ -14,7 +14,7 @@ final class View implements Journal {
   private final Owner owner;
   private final Source source;
   /** Null once the replay has begun. */
-  private Unread unreplayed;
+  private RecordPlaces unreplayed;
   private long last;
 
   /** How a replay gets its records. */
@@ -24,21 +24,21 @@ final class View implements Journal {
     this.index = index;
     this.owner = owner;
     this.source = source;
-    this.unreplayed = Objects.requireNonNullElseGet(owner.unread, Unread::new);
+    this.unreplayed = Objects.requireNonNullElseGet(owner.unread, RecordPlaces::new);
   }
 
   /** The visitor runs outside the guard, because it may apply commands, and hang. */
   @Override
   public void replay(Visitor visitor) throws StorageException {
-    Unread records = unreplayed;
+    RecordPlaces records = unreplayed;
     if (records == null) {
       throw new IllegalStateException("a journal is replayed once, before it is closed");
     }
     unreplayed = null;
     while (owner.unread != null) {
-      List<Unread.Loaded> piece = new ArrayList<>();
+      List<RecordPlaces.Loaded> piece = new ArrayList<>();
       source.guard.run(() -> read(records, piece));
-      for (Unread.Loaded record : piece) {
+      for (RecordPlaces.Loaded record : piece) {
         last = record.position();
         visitor.record(last, record.body());
       }
@@ -46,7 +46,7 @@ final class View implements Journal {
     refuseIfUnwritable(); // a removal has ended it early
   }
 
-  private void read(Unread records, List<Unread.Loaded> piece) throws StorageException {
+  private void read(RecordPlaces records, List<RecordPlaces.Loaded> piece) throws StorageException {
     refuseIfUnwritable();
     if (!records.isEmpty()) {
       piece.addAll(records.read(owner.number, source.readers, source.pieceBytes));

@@ -53,7 +53,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** One start of a replica: what {@code HostedNode} is in the runtime. */
@@ -301,8 +300,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   }
 
   @Override
-  public OptionalInt code() {
-    return OptionalInt.of(0);
+  public Optional<Integer> code() {
+    return Optional.of(0);
   }
 
   @Override

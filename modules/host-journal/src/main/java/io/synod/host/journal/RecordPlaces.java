@@ -11,11 +11,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The records of an owner that a replay must still read: first those in the cold journal, then
- * those in the main one. They are read in pieces, so a start needs little memory however large
- * the journals are. A collection may move them between two pieces.
+ * Where the records of an owner are: first those in the cold journal, then those in the main one.
+ * A replay reads a copy of this in pieces, so a start needs little memory however large the
+ * journals are. A collection may move the records between two pieces.
  */
-final class Unread {
+final class RecordPlaces {
   private final Places cold;
   private final Places main;
   /** Records before this position are read or dropped. */
@@ -24,17 +24,17 @@ final class Unread {
   /** A record in the heap, with its original position. */
   record Loaded(long position, ByteBuffer body) {}
 
-  Unread() {
+  RecordPlaces() {
     this(new Places(), new Places());
   }
 
-  private Unread(Places cold, Places main) {
+  private RecordPlaces(Places cold, Places main) {
     this.cold = cold;
     this.main = main;
   }
 
-  Unread copy() {
-    Unread copy = new Unread(cold.copy(), main.copy());
+  RecordPlaces copy() {
+    RecordPlaces copy = new RecordPlaces(cold.copy(), main.copy());
     copy.next = next;
     return copy;
   }
