@@ -81,7 +81,7 @@
     <module>transport-plugins/shm</module>
     <module>libraries/client</module>
     <module>libraries/metrics</module>
-    <module>common/admin-port</module>
+    <module>libraries/admin-port</module>
     <module>libraries/admin</module>
     <module>testkit/junit</module>
     <module>apps/commands</module>

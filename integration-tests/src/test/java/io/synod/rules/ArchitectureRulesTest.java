@@ -103,4 +103,12 @@ class ArchitectureRulesTest {
         new SourceFile("m/src/main/java/c/Farm.java", "import a.Hen;\n"))))
         .containsExactly("a.Hen", "b.Egg");
   }
+
+  @Test
+  void anImportFromADirectoryAboveIsFound() {
+    assertThat(LayerRules.upwardImports(List.of(
+        new SourceFile("common/m/src/main/java/a/Low.java", "import b.High;\n"),
+        new SourceFile("libraries/m/src/main/java/b/High.java", "import a.Low;\n"))))
+        .containsExactly("common/m/src/main/java/a/Low.java: b.High");
+  }
 }

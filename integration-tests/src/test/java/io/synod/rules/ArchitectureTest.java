@@ -64,6 +64,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void noDirectoryUsesOneAboveIt() throws IOException {
+    assertThat(LayerRules.upwardImports(SourceTree.read(SourceTree.root()))).isEmpty();
+  }
+
+  @Test
   void everyPackageSaysWhatItMayUse() throws IOException {
     assertThat(LayerRules.withoutMayUse(SourceTree.read(SourceTree.root())))
         .as("files without a paragraph that begins with '<p>May use'").isEmpty();

@@ -22,6 +22,12 @@ import java.util.stream.Stream;
 
 /** Which module or package may use which, over the packages below one root. */
 final class LayerRules {
+  /** From the bottom to the top. The modules and reconfig have one order, as {@link #LAYERS}. */
+  private static final List<String> DIRECTORIES = List.of("api", "modules|reconfig", "common",
+      "transport-plugins", "storage-plugins", "libraries", "testkit", "apps");
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^import (?:static )?([a-z0-9.]+[A-Z]\\w*)");
+
   /** Each pure module and the other pure modules it may use, lowest first. */
   static final Map<String, List<String>> LAYERS = layers();
 
@@ -86,12 +92,8 @@ final class LayerRules {
   /** The main classes that are on a cycle of imports, or between two cycles. */
   static Set<String> inImportCycles(List<SourceFile> files) {
     Map<String, List<String>> imports = new TreeMap<>();
-    Pattern line = Pattern.compile("(?m)^import (?:static )?([a-z0-9.]+[A-Z]\\w*)");
-    files.stream().filter(SourceFile::isMainJava).forEach(file -> {
-      String name = file.packageName() + "." + file.name().replace(".java", "");
-      imports.put(name, line.matcher(file.text()).results().map(found -> found.group(1))
-          .filter(other -> !other.equals(name)).toList());
-    });
+    files.stream().filter(SourceFile::isMainJava)
+        .forEach(file -> imports.put(classOf(file), importsOf(file)));
     int before;
     do {
       before = imports.size();
@@ -100,6 +102,30 @@ final class LayerRules {
           imports.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
     } while (imports.size() < before);
     return imports.keySet();
+  }
+
+  /** The imports of main code from a directory above its own. */
+  static List<String> upwardImports(List<SourceFile> files) {
+    List<SourceFile> main = files.stream().filter(SourceFile::isMainJava).toList();
+    Map<String, Integer> heights = new TreeMap<>();
+    main.forEach(file -> heights.put(classOf(file), heightOf(file)));
+    return main.stream().flatMap(file -> importsOf(file).stream()
+        .filter(used -> heights.getOrDefault(used, 0) > heightOf(file))
+        .map(used -> file.path() + ": " + used)).toList();
+  }
+
+  private static int heightOf(SourceFile file) {
+    return (int) DIRECTORIES.stream()
+        .takeWhile(names -> !file.path().matches("(" + names + ")/.*")).count();
+  }
+
+  private static String classOf(SourceFile file) {
+    return file.packageName() + "." + file.name().replace(".java", "");
+  }
+
+  private static List<String> importsOf(SourceFile file) {
+    return IMPORT.matcher(file.text()).results().map(found -> found.group(1))
+        .filter(other -> !other.equals(classOf(file))).toList();
   }
 
   /** The packages of main code whose description does not say what they may use. */

@@ -156,7 +156,7 @@ final class TidyRules {
       return module.replace("common/client-", "io.synod.client.");
     } else if (module.equals("common/injection")) {
       return "io.synod.runtime.injection";
-    } else if (module.equals("common/admin-port")) {
+    } else if (module.equals("libraries/admin-port")) {
       return "io.synod.admin";
     } else if (module.equals("testkit/junit")) {
       return "io.synod.junit";

@@ -20,7 +20,7 @@ public record Surface(Map<String, Listing> listings) {
     CommandLine line = Main.commandLine();
     ByteCode programs =
         new ByteCode(PublishedTypes.namesIn(
-            "common/admin-port", "apps/commands", "apps/server", "apps/tools"));
+            "libraries/admin-port", "apps/commands", "apps/server", "apps/tools"));
     return new Surface(Map.of(
         "types.txt", JavaTypes.of(types.stable()),
         "configuration.txt", ConfigurationKeys.of(types),

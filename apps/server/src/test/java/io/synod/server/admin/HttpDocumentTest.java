@@ -86,7 +86,7 @@ class HttpDocumentTest {
   @Test
   void allCodesThatTheServerSendsAndNoOthers() throws IOException, ReflectiveOperationException {
     Set<String> sent = new TreeSet<>();
-    try (Stream<Path> files = Files.walk(Path.of("../../common/admin-port/src/main/java"))) {
+    try (Stream<Path> files = Files.walk(Path.of("../../libraries/admin-port/src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         for (String name : all(CODE_IN_SOURCE, Files.readString(file))) {
           sent.add("" + ((HttpResponseStatus) HttpResponseStatus.class.getField(name).get(null))
