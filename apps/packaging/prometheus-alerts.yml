@@ -1,5 +1,5 @@
 # Alert rules for Prometheus. The job that reads /metrics of the nodes must be named "synod".
-# docs/monitoring.md says what each alert means and what to do.
+# docs/monitoring.md, and for hosts docs/host-repair.md, say what each alert means and what to do.
 groups:
   - name: synod
     rules:

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,12 +26,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LinksTest {
   private static final String INDEX = "docs/README.md";
+  private static final List<String> INDEXES = List.of(INDEX, "docs/internals.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern CODE = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK =
       Pattern.compile("(?:]\\(|\\b(?:src|href)=\")(?![a-z]+:)([^\\s)\"]+)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.*?) *$");
   private static final Pattern PAGE_IN_CODE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+
+  private static final Pattern SECTION_IN_CODE =
+      Pattern.compile("['\"]([A-Z][a-z ]+)['\"] in (docs/[\\w-]+\\.md)");
+  private static final Pattern JOINT_OF_TEXTS = Pattern.compile("\"\\s+\\+ \"");
+  private static final Pattern COMMIT_OR_LEVEL =
+      Pattern.compile("\\b(?=[a-f]*\\d)(?=\\d*[a-f])[0-9a-f]{7,8}\\b|\\blevel \\d");
 
   @TempDir Path sample;
 
@@ -58,6 +64,16 @@ class LinksTest {
   }
 
   @Test
+  void theGuideNamesNoCommitAndNoLevel() throws IOException {
+    Path index = SourceTree.root().resolve(INDEX);
+    assertThat(links(Files.readString(index).split("\n## ", -1)[1])).contains("repair.md")
+        .allSatisfy(page -> assertThat(index.resolveSibling(page)).content()
+            .doesNotContainPattern(COMMIT_OR_LEVEL));
+    assertThat(List.of("since 16f201c7", "needs level 5"))
+        .allMatch(COMMIT_OR_LEVEL.asPredicate());
+  }
+
+  @Test
   void missingFilesAndHeadingsAreFound() throws IOException {
     write("docs/images/here.png", "\0");
     write("docs/b.md", "# Ω, `and` more\n## Twice\n## Twice\n```\n# a comment\n```\n");
@@ -71,16 +87,20 @@ class LinksTest {
         [i](#bottom) [j](b.md#a-comment) [![k](gone.png)](../b.md) <img src="lost.svg">
         """);
     write("A.java", "// docs/a.md#top and docs/c.md");
+    write("B.java", "say(\"see 'Top' in docs/a.md, or 'Very top' in\"\n + \" docs/a.md\")");
 
     assertThat(broken(sample)).containsExactlyInAnyOrder(
         "docs/a.md: #bottom", "docs/a.md: b.md#a-comment", "docs/a.md: gone.png",
-        "docs/a.md: ../b.md", "docs/a.md: lost.svg", "A.java: docs/c.md");
+        "docs/a.md: ../b.md", "docs/a.md: lost.svg", "A.java: docs/c.md",
+        "B.java: docs/a.md#very-top");
   }
 
   @Test
   void aPageThatOnlyTheTextNamesIsFound() throws IOException {
     write(INDEX, "See [b](b.md).\n\n| [a](a.md) | the first |\n");
+    write("docs/internals.md", "| [c](c.md), and [itself](internals.md) | another |\n");
     write("docs/a.md", "");
+    write("docs/c.md", "");
     write("docs/b.md", "");
 
     assertThat(unlisted(sample)).containsExactly("docs/b.md");
@@ -105,8 +125,9 @@ class LinksTest {
   }
 
   private static List<String> unlisted(Path root) throws IOException {
-    List<String> listed = links(Files.readAllLines(root.resolve(INDEX)).stream()
-        .filter(line -> line.startsWith("|")).collect(Collectors.joining("\n")))
+    List<String> listed = SourceTree.read(root).stream()
+        .filter(file -> INDEXES.contains(file.path())).flatMap(index -> index.lines().stream())
+        .filter(line -> line.startsWith("|")).flatMap(LinksTest::links)
         .map(link -> "docs/" + link).toList();
     return SourceTree.read(root).stream().filter(LinksTest::isPage).map(SourceFile::path)
         .filter(page -> page.startsWith("docs/") && !page.equals(INDEX) && !listed.contains(page))
@@ -118,8 +139,11 @@ class LinksTest {
       return links(prose(file));
     }
     // Tests also name pages of their own samples.
-    return file.path().contains("/src/test/") ? Stream.empty()
-        : PAGE_IN_CODE.matcher(file.text()).results().map(MatchResult::group);
+    String text = file.path().contains("/src/test/") ? ""
+        : JOINT_OF_TEXTS.matcher(file.text()).replaceAll("");
+    return Stream.concat(PAGE_IN_CODE.matcher(text).results().map(MatchResult::group),
+        SECTION_IN_CODE.matcher(text).results().map(section -> section.group(2) + "#"
+            + section.group(1).toLowerCase(Locale.ROOT).replace(' ', '-')));
   }
 
   private static Stream<String> links(String text) {

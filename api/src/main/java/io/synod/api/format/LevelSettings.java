@@ -15,7 +15,7 @@ public final class LevelSettings {
 
   public static final Setting<String> FINALIZE = Setting.choice(
       "synod.upgrade.finalize", DEFAULT, List.of(DEFAULT, AUTO, MANUAL),
-      "when the level of the cluster rises, which ends the way back to an earlier release; auto: as"
+      "when the level of the cluster rises, after which you can no longer roll back; auto: as"
           + " soon as all members can run it; manual: with 'synod upgrade finalize'; the most"
           + " cautious member counts");
 

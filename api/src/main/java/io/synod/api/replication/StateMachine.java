@@ -36,8 +36,8 @@ import java.util.OptionalLong;
  * {@code System.exit()}.
  *
  * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote},
- * {@code restore}, {@code background} and the methods for the origin; docs/user-code.md describes
- * each case.
+ * {@code restore}, {@code background} and the methods for the origin. Null counts as an
+ * exception, except from {@code apply} and {@code query}.
  *
  * <p>Let a decorator extend {@link ForwardingStateMachine}. If it inherits a default method that
  * the machine inside it overrides, the status of the node warns. Later releases add hooks only to
@@ -356,7 +356,8 @@ public interface StateMachine {
   /**
    * Answers a read without changing anything; null is an empty result. If the method throws, or if
    * the result is larger than {@link Limits#resultBytes}, this read ends as
-   * {@link ReadOutcome.Failed}, and nothing else is affected.
+   * {@link ReadOutcome.Failed}, and nothing else is affected. To stop a replica whose files are
+   * damaged, throw an {@code UncheckedIOException} with a {@code StorageException} as its cause.
    */
   byte[] query(ByteBuffer query);
 
@@ -373,6 +374,7 @@ public interface StateMachine {
    * The earliest log time after {@code timeMillis} at which something ends by itself, such as a key
    * or a lease; empty if there is none. The leader then writes the time into the log, so that
    * queries at all replicas notice the end even if no command arrives. Called after each batch.
+   * If it throws, the node logs that, and deadlines pass only with commands until it works again.
    */
   default OptionalLong nextDeadlineMillis(long timeMillis) {
     return OptionalLong.empty();

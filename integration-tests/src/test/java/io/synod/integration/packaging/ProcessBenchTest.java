@@ -48,7 +48,7 @@ class ProcessBenchTest {
   @Test
   void measuresBusyAndIdleGroupsAndTheRestartOfTheirHost() throws Exception {
     bench("groups --only idle,throughput --groups 3 --seconds 1 --warm-up 0 --json");
-    assertThat(json().path("results").toString()).contains("commands/s", "NOT LEVEL");
+    assertThat(json().path("results").toString()).contains("commands/s", "NOT STABLE");
     for (String result : List.of("idle, messages/s", "idle, threads",
         "allocated bytes per command of synod", "restart, s until the host is ready",
         "restart, s until all its replicas answer")) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /**
  * Registers the measurements of a host with Micrometer. Pass it to {@code HostBuilder.observer},
  * and call {@link #watch} when the host has started. No series names a group, so their number does
- * not grow with the groups. docs/monitoring.md lists all meters. Thread-safe.
+ * not grow with the groups. docs/metrics.md lists all meters. Thread-safe.
  *
  * <p>A gauge whose value is older than a second asks the host, and blocks for up to a second. A
  * host that has stopped or does not answer has no values, except that it has a problem.

@@ -26,7 +26,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Registers the measurements of a node with Micrometer. Pass it to {@code NodeBuilder.observer},
- * and call {@link #watch} when the node has started. docs/monitoring.md lists all meters.
+ * and call {@link #watch} when the node has started. docs/metrics.md lists all meters.
  * Thread-safe.
  *
  * <p>Gauges show the state of the node, which is at most a second old unless the node is too busy

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 /**
  * The table of the collections and maps that a state may have: their exact classes, and what
  * restores each. Snapshots contain the positions of the rows, so new ones come last. The table in
- * docs/typed.md is checked against this one.
+ * docs/values.md is checked against this one.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions have no state, and the list is immutable
 enum Container {

@@ -202,7 +202,7 @@ class ContainerTest {
 
   @Test
   void theManualHasTheTable() throws IOException {
-    String manual = Files.readString(Path.of("../../docs/typed.md"));
+    String manual = Files.readString(Path.of("../../docs/values.md"));
     for (Container.Access access : Container.Access.values()) {
       assertThat(manual).contains(samples()
           .filter(sample -> !sample.name.isEmpty() && rowOf(sample).access() == access)

@@ -97,8 +97,8 @@ final class Readiness {
     }
     return servesAny ? Optional.empty() : Optional.of(self + " reaches no quorum of the placement"
         + " service, nor of any of its groups. Start the hosts that 'synod hosts list' shows as"
-        + " down, or check the network. If their disks are lost, see 'Lost master' in"
-        + " docs/repair.md");
+        + " down, or check the network. If their disks are lost, see 'Lost placement service' in"
+        + " docs/host-repair.md");
   }
 
   private Optional<String> warning(List<String> troubled) {

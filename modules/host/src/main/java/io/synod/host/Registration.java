@@ -128,7 +128,7 @@ final class Registration {
           + " because no quorum of that service answers (last try: " + lastFailure + ")."
           + " Start most of its hosts with their own directories; a new cluster"
           + " needs all of " + context.founders().keySet() + ". If those directories are lost or"
-          + " were emptied, see 'Lost master' in docs/repair.md");
+          + " were emptied, see 'Lost placement service' in docs/host-repair.md");
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()

@@ -90,7 +90,7 @@ public final class UpgradeRequests {
       then.accept(now);
     } else if (context.clock().nanos() - deadline >= 0) {
       failed.accept(new IllegalStateException("no leader has confirmed the new level in time. It"
-          + " may still take effect, so repeat the request, and do not go back"));
+          + " may still take effect, so repeat the request, and do not roll back"));
     } else {
       layers.election().leader()
           .filter(leader -> replication.formats().peerReads(leader, Feature.FINALIZING))

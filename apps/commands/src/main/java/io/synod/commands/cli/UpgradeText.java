@@ -30,7 +30,7 @@ public final class UpgradeText {
       out.println("This node knows no level yet. A new cluster gets one when all members run.");
       out.println();
     } else if (isOpen(status)) {
-      out.println("The upgrade is not final: members can go back to a release of level "
+      out.println("The upgrade is not final: you can roll back to a release of level "
           + status.path("level").asInt() + ".");
       out.println("'synod upgrade finalize' ends that. It raises the level to "
           + status.path("highestLevel").asInt() + ", which switches on:");

@@ -76,7 +76,7 @@ abstract class RecoverCommand implements Callable<Integer> {
         "Only for a placement service that has lost its quorum FOREVER. Name all directories that"
             + " are left.",
         "No host starts with them afterwards. Without --accept-data-loss, the command only shows",
-        "what each group may lose. See 'Lost master' in docs/repair.md."},
+        "what each group may lose. See 'Lost placement service' in docs/host-repair.md."},
       footer = {"", "Example: synod hosts recover --config h3.properties --to rescue data/h3"})
   static final class OfHosts extends RecoverCommand {
     @Parameters(arity = "1..*", paramLabel = "DATA", description = DIRECTORIES)
@@ -114,7 +114,7 @@ abstract class RecoverCommand implements Callable<Integer> {
       description = {"Saves groups without a quorum from the directories of stopped hosts.",
         "Only for a quorum that is lost FOREVER. Name all directories that still have a replica.",
         "They are not changed. Without --accept-data-loss, the command only shows what may be",
-        "lost. See 'A group without a quorum' in docs/repair.md."},
+        "lost. See 'A group without a quorum' in docs/host-repair.md."},
       footer = {"",
         "Example: synod groups recover --config h3.properties --to rescue shard-3 data/h3"})
   static final class OfGroups extends RecoverCommand {

@@ -37,7 +37,7 @@ final class MembersReport {
       out.println(goal(members.path("goal")));
     }
     out.println();
-    Table table = new Table("member", "role", "leader", "vote", "address", "store", "heard",
+    Table table = new Table("member", "role", "leader", "vote", "address", "store", "reachable",
         "decided", "lag", "era recorded");
     for (JsonNode member : members.path("members")) {
       String until = member.path("suspended").asBoolean() ? " (suspended)" : "";

@@ -44,7 +44,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Command(name = "finalize", sortOptions = false, mixinStandardHelpOptions = true,
       description = {"Raises the cluster to the level of its release.",
-        "Afterwards no member can go back to an earlier release. All members must run."},
+        "Afterwards you cannot roll back to an earlier release. All members must run."},
       footer = {"", "Example: synod upgrade finalize --server 127.0.0.1:8371"})
   int finalizeUpgrade() {
     return print(

@@ -110,8 +110,10 @@ class MonitoringTest {
   }
 
   @Test
-  void thePageExplainsEachAlertAndEachMetric() throws IOException {
-    String text = Files.readString(Path.of("../../docs/monitoring.md"));
+  void theManualExplainsEachAlertAndEachMetric() throws IOException {
+    String text = Files.readString(Path.of("../../docs/monitoring.md"))
+        + Files.readString(Path.of("../../docs/host-repair.md"))
+        + Files.readString(Path.of("../../docs/metrics.md"));
     List<String> alerts =
         ALERT.matcher(Files.readString(OPERATIONS.resolve("prometheus-alerts.yml"))).results()
             .map(name -> name.group(1)).toList();

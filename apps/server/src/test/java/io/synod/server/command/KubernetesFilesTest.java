@@ -41,7 +41,7 @@ class KubernetesFilesTest {
   @Test
   void theCertificateOfAHostHasTheNameToWhichClientsAreRedirected() throws Exception {
     for (String pod : List.of("synod-0", "synod-1", "synod-2")) {
-      String names = find(Path.of("../../docs/installation.md"), "keys node.* " + pod + "@(\\S+)");
+      String names = find(Path.of("../../docs/kubernetes.md"), "keys node.* " + pod + "@(\\S+)");
       assertThat(names.split(",", -1)).contains(announcedBy(pod));
     }
   }

@@ -126,8 +126,8 @@ public final class BenchCommand implements Tool {
 
   @Mixin
   private final NumberOption warmUp = new NumberOption("--warm-up", "S", 120, "with --peers,"
-      + " --threads or --rate: each system first runs until its speed is level, for at most so many"
-      + " seconds, and again under each load, for at most a quarter of them")
+      + " --threads or --rate: each system first runs until its throughput is stable, for at most"
+      + " so many seconds, and again under each load, for at most a quarter of them")
       .range(0, NumberOption.MAX_SECONDS);
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",

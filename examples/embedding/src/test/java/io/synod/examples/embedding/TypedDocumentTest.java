@@ -7,13 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What docs/typed.md shows works. */
+/** What the guide shows of a typed state works. */
 class TypedDocumentTest {
   private static final Path DOCUMENT = Path.of("../../docs/typed.md");
 
   @Test
   void theExamplesInTheDocumentAreCompiled() throws IOException {
     CompiledExamples.assertAllOf(DOCUMENT);
+    CompiledExamples.assertAllOf(DOCUMENT.resolveSibling("testing.md"));
+    CompiledExamples.assertAllOf(DOCUMENT.resolveSibling("goals.md"));
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/transactions.md shows records that the build compiles. */
+/** The manual shows code that the build compiles. */
 class TransactionsDocumentTest {
   private static final Pattern RECORD = Pattern.compile("(?s)```java\n(public record .*?)```");
 
@@ -20,5 +20,13 @@ class TransactionsDocumentTest {
     assertThat(shown).anyMatch(code -> code.contains("implements Part<"));
     assertThat(Path.of("src/main/java/io/synod/examples/wallet/Wallets.java")).content()
         .containsIgnoringWhitespaces(shown);
+  }
+
+  @Test
+  void theSimulationIsThatOfTheService() throws IOException {
+    String shown = Files.readString(Path.of("../../docs/wallet.md"))
+        .replaceAll("(?s).*```java(.*?)```.*", "$1");
+    assertThat(Path.of("src/test/java/io/synod/examples/wallet/SimulatedWalletsTest.java"))
+        .content().containsIgnoringWhitespaces(shown);
   }
 }

@@ -25,7 +25,7 @@ public final class LowestIdPlugin implements Plugins.Election {
 
   @Override
   public String description() {
-    return "lowest id that is heard, for processes that do not recover; timeouts only grow";
+    return "lowest reachable id, for processes that do not recover; timeouts only grow";
   }
 
   @Override

@@ -90,7 +90,7 @@ public final class OmegaPlugin implements Plugins.Election {
 
   @Override
   public String description() {
-    return "lowest (epoch, id) among the nodes that are heard, trusted by a quorum";
+    return "lowest (epoch, id) among the reachable nodes, trusted by a quorum";
   }
 
   @Override

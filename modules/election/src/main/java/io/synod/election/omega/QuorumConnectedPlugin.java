@@ -27,7 +27,7 @@ public final class QuorumConnectedPlugin implements Plugins.Election {
 
   @Override
   public String description() {
-    return "like omega, but a node that hears the leader follows it even if it hears no quorum";
+    return "like omega, but a node that reaches the leader follows it even without a quorum";
   }
 
   @Override

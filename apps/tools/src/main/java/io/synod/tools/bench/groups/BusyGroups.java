@@ -40,7 +40,7 @@ record BusyGroups(Run run, long millis) {
       Stretch measured;
       try (ClosedLoop load = GroupLoad.of(size, size, system::submit).begin()) {
         WarmUp warmUp = load.warmUp(warmUpMillis);
-        send(size, (warmUp.level() ? "warm-up, s until level" : "NOT LEVEL after a warm-up, s")
+        send(size, (warmUp.level() ? "warm-up, s until stable" : "NOT STABLE after a warm-up, s")
             + of, warmUp.seconds());
         Map<String, Long> before = system.counts();
         long allocatedBefore = ProcessWork.allocatedBytes();

@@ -46,7 +46,7 @@ public final class GroupsCommand implements Tool {
       NumberOption.seconds(5, "duration of one measurement; warm-ups grow with it");
 
   @Option(names = "--warm-up", paramLabel = "S",
-      description = "the throughput is measured when it is level, or after so many seconds"
+      description = "the throughput is measured when it is stable, or after so many seconds"
           + " (default: twice the square of --seconds, at most 60)")
   private Integer warmUp;
 

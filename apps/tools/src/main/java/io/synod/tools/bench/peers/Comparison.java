@@ -170,7 +170,7 @@ public final class Comparison {
 
   private static String warmUp(Row row) {
     return "%s after %s s"
-        .formatted(row.is("level") ? "level" : "not level", Numbers.whole(row.number("warmUp")));
+        .formatted(row.is("level") ? "stable" : "not stable", Numbers.whole(row.number("warmUp")));
   }
 
   /**

@@ -74,7 +74,7 @@ public final class ComparisonReport {
     warmUps.forEach((system, rounds) -> first.add(new Row().put("system", "system", system)
         .put("warmUpSeconds", "first warm-up, s", Math.round(median(rounds, "warmUp")))
         .put("nearlySeconds", "80 % of its speed after, s", Math.round(median(rounds, "nearly")))
-        .put("level", "level", isLevel(rounds))));
+        .put("level", "stable", isLevel(rounds))));
     Report report = Report.of(results).put("leftOut", leftOut).put("ratioToBestOther", ratios)
         .put("firstWarmUps", first).put("failures", failures).line("").table(conditions)
         .line("stolen: time that the host gave to other virtual machines; above "
@@ -110,7 +110,7 @@ public final class ComparisonReport {
         .put("warmUpSeconds", Math.round(median(rounds, "warmUp")))
         .put("level", isLevel(rounds)).put("overloaded", isOverloaded(rounds))
         .show("state",
-            isOverloaded(rounds) ? "overloaded" : isLevel(rounds) ? "level" : "not level");
+            isOverloaded(rounds) ? "overloaded" : isLevel(rounds) ? "stable" : "not stable");
   }
 
   /** A table of its own, because one with all figures would be too wide. */
@@ -147,7 +147,7 @@ public final class ComparisonReport {
         .put("p50", "median latency", ratio.apply("p50", Math::min))
         .put("p99", "p99 latency", ratio.apply("p99", Math::min))
         .put("cpu", "processor time", ratio.apply("cpu", Math::min))
-        .put("level", "all level",
+        .put("level", "all stable",
             isLevel(own) && others.values().stream().allMatch(ComparisonReport::isLevel))
         .put("stolenPercent", "stolen %", systems.values().stream()
             .mapToDouble(rounds -> median(rounds, "stolen")).max().orElseThrow()));
@@ -181,7 +181,7 @@ public final class ComparisonReport {
       samples.keySet().stream().filter(load -> !isLevel(rounds(load, system)))
           .forEach(load -> cold.add(load.toString()));
       if (!cold.isEmpty()) {
-        report.line(system + " did not become level within the limit (" + String.join("; ", cold)
+        report.line(system + " did not become stable within the limit (" + String.join("; ", cold)
             + "), so it may be faster than shown; see --warm-up");
       }
     }

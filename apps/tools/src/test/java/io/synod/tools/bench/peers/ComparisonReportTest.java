@@ -100,7 +100,7 @@ class ComparisonReportTest {
     results.add("cold", THREADS, round(1, 1, 1, 1).put("level", false));
 
     assertThat(written(false)).doesNotContain("synod did not")
-        .contains("cold did not become level within the limit (200 threads × 128 B)");
+        .contains("cold did not become stable within the limit (200 threads × 128 B)");
   }
 
   @Test
