@@ -51,7 +51,8 @@ public interface AtomicRegisters {
    *
    * <p>A snapshot ends also while the registers are written constantly: the nodes that write them
    * then first take the snapshot for this node, which delays these writes by a few round trips. In
-   * the statistics, each read of a register for a snapshot counts as a read.
+   * the statistics, each read of a register for a snapshot counts as a read. A node that helps
+   * applies its own {@code synod.abd.max-value}, so give all nodes the same.
    *
    * @param names in any order; a repeated name counts once
    * @throws IllegalArgumentException in the stage, for an invalid name, for more than

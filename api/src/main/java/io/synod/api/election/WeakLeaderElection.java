@@ -77,6 +77,7 @@ public interface WeakLeaderElection {
   /**
    * The other processes that can be elected now, as far as this one knows. A leader that is closed
    * transfers leadership to one of them; if there is none, it stops at once.
+   * {@code synod.election.prefer} also works only with this method and {@link #transferTo}.
    */
   default Set<NodeId> candidates() {
     return Set.of();

@@ -68,6 +68,9 @@ public interface Host extends AutoCloseable {
    * made of this backup stay as they are. Refuses if another group has one of the names, so do not
    * {@link #create} them first. The default refuses; the hosts of Synod implement it.
    *
+   * <p>A backup must not choose which variables a host reads. So a variant with a reference such as
+   * <code>${env:NAME}</code> is looked up by its name, and the new hosts need its file.
+   *
    * @param progress gets a line for each step of each group, on the thread for callbacks
    * @return warnings for the operator, as about a group with passive acceptors or without a disk,
    *     which comes back as {@code multi-paxos}

@@ -16,7 +16,8 @@ import java.util.Optional;
  *
  * <p>The number of auxiliaries stays. One that has failed is exchanged for a candidate with the
  * role auxiliary, or for a learner while no such spare answers. Proposers and passive acceptors
- * stay as they are.
+ * stay as they are. Once a candidate has the role auxiliary, the goal must also name the
+ * auxiliaries that are to stay.
  *
  * @param candidates at most 32 processes, which need not run yet. Earlier
  *     ones get a free vote first. One with the role learner gets none. A member keeps its address

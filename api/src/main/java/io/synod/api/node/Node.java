@@ -63,6 +63,10 @@ public interface Node extends ClusterAccess, AutoCloseable {
    * are none yet, it waits for them, but for less than half a second. The node keeps nothing for
    * the caller: {@code synod.log.keep-bytes} says how far the log reaches back.
    *
+   * <p>A node that is cut off from its cluster just has no new commands, whereas a
+   * {@code SynodClient} turns to another node. With a storage that has no log files, the log is
+   * kept in at most 1/32 of the heap. Up to 1,024 of these reads can wait at one node.
+   *
    * @param maxBytes limits the sum of {@code AppliedCommand.size()}; more than 1 MiB counts as that
    *     much. The first command of an answer may be larger
    */

@@ -362,7 +362,10 @@ public final class Plugins {
       return true;
     }
 
-    /** How it keeps strangers out. {@link Transport} lists what TLS demands of it. */
+    /**
+     * How it keeps strangers out. {@link Transport} lists what TLS demands of it. A decorator
+     * inherits this value, so it must secure any connection that it adds.
+     */
     default Authentication authentication() {
       return Authentication.NONE;
     }

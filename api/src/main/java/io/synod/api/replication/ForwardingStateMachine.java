@@ -15,6 +15,11 @@ import java.util.OptionalLong;
  * Forwards all calls of {@link StateMachine} to another one, also those that later releases add.
  * A decorator extends it and overrides some of them. That of a {@link DiskStateMachine} must
  * implement this interface, too.
+ *
+ * <p>A node warns about other decorators that hide methods, but only if reflection finds the inner
+ * machine in a field, also within a lambda, an {@code Optional}, an {@code AtomicReference}, an
+ * array or a list of one. Otherwise nothing warns, and a backup of all groups may contain only a
+ * part of a transaction.
  */
 public abstract class ForwardingStateMachine implements StateMachine {
   /** For decorators. */

@@ -188,7 +188,10 @@ public interface Transport extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether a second process uses the name of this node or of that peer. Must not block. */
+  /**
+   * Whether a second process uses the name of this node or of that peer. Must not block. Of Synod's
+   * transports only {@code netty} can tell; with the default, nodes do not notice one.
+   */
   default Optional<NameClash> nameClash(NodeId peer) {
     return Optional.empty();
   }

@@ -24,6 +24,7 @@ public final class Descriptors {
       new Descriptors(readLimit(), Descriptors::countOpen);
 
   private static final SafeLog LOG = SafeLog.of(Descriptors.class);
+  /** Connections leave a quarter of the limit free, but no more than this. */
   private static final int MAX_RESERVE = 16_384;
   private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(10);

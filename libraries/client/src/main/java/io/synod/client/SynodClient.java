@@ -67,6 +67,11 @@ public final class SynodClient implements ClusterAccess, AutoCloseable {
    * without waiting for the request timeout. If the group is deleted and created again, later
    * requests go to the new one; a command that was sent to the old one never does.
    *
+   * <p>Without {@link ClientSettings#LEARN_MEMBERS}, give the builder the addresses of all hosts,
+   * because a group can move to any of them. A host keeps up to 16,384 groups open for one
+   * connection. Beyond that it closes the least recently used one, which the client opens again
+   * when it is needed.
+   *
    * @throws IllegalArgumentException if no group can have that name
    */
   @Override
@@ -126,7 +131,8 @@ public final class SynodClient implements ClusterAccess, AutoCloseable {
    * for outstanding requests. The rest ends as indeterminate, or as rejected if it was never sent.
    * Blocks until done, but only for a limited time: if a callback blocks the client's own thread,
    * this method logs the stack trace and returns. May be called several times, and in a callback;
-   * on the client's own thread it returns at once, and the client closes afterwards.
+   * on the client's own thread it returns at once, and the client closes afterwards. Allow 15
+   * seconds beyond the time-out.
    */
   @Override
   public void close() {

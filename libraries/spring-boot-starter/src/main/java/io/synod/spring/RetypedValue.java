@@ -15,7 +15,9 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * A value in a YAML file that Spring has turned into a number or a flag with another text, such as
- * {@code 012345} into 5349.
+ * {@code 012345} into 5349. The text cannot be recovered for {@code null}, {@code ~} or a value
+ * that begins with {@code #}, nor for one that comes from another property or from a configuration
+ * server.
  *
  * @param written the text in the file
  */

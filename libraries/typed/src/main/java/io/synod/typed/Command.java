@@ -25,6 +25,10 @@ public interface Command<S, R> {
    * The events of this command, for those who follow the log: records of {@link Types}. Called
    * right after {@link #apply} has returned. As deterministic as that, but must change nothing.
    * Every exception stops the replica.
+   *
+   * <p>Keep these records in the types of later releases. The check of the {@link Layout} cannot
+   * tell which records are events, so it misses one that you remove together with a query that
+   * returns it.
    */
   default List<?> events(S state, R result) {
     return List.of();

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  *
  * <p>From level 5 of the cluster on, records and collections inside the state, results and events
  * may contain null. Commands and queries never do, so that no client can make {@code apply} throw.
+ * Below that level a null fails the snapshots, and stops the replicas if it is inside an event or
+ * the value of a table.
  *
  * @param <S> the state
  */

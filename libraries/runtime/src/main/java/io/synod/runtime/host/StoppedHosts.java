@@ -38,6 +38,9 @@ import java.util.stream.Collectors;
  *
  * <p>Get one from {@code HostBuilder.readStopped}. The directories stay locked until it is closed,
  * and only {@link #retire} changes them. All methods block; not for use by several threads at once.
+ *
+ * <p>It works on copies named {@code synod-copy…}, in the directory for temporary files or beside
+ * the originals. If the process is killed, delete them yourself.
  */
 public final class StoppedHosts implements AutoCloseable {
   private final GroupConfigs configs;
@@ -161,7 +164,8 @@ public final class StoppedHosts implements AutoCloseable {
   /**
    * Durably keeps hosts from starting with these directories. Call it before a new cluster serves
    * their groups: those that still have a quorum would otherwise exist twice. It may be repeated,
-   * and the directories can still be read.
+   * and the directories can still be read. Do not call it if you recover only some groups for the
+   * same cluster, whose hosts must start again.
    *
    * @return a warning for each directory that cannot be marked, as on a disk that is read-only
    */

@@ -16,6 +16,10 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>It never blocks. In each interval it reads its own replica, on a thread of this library. It
  * writes to logs only while the group has records. Any thread may call.
+ *
+ * <p>You also need your own if a transaction includes a group of another cluster that has the name
+ * of a group in these hosts. The automatic one cannot abort it, so its locks would stay. A group
+ * can quiesce only after its records have expired.
  */
 public final class Finisher implements NodeListener {
   static final Duration USUAL_INTERVAL = Duration.ofSeconds(1);

@@ -13,7 +13,11 @@ import java.util.Optional;
 
 /** Passive acceptors that are SQL databases. */
 public final class JdbcPlugin implements Plugins.Passive {
-  /** The time limit of a statement, a lock or a login. */
+  /**
+   * The time limit of a statement, a lock or a login. Large writes get more time, but reads do not.
+   * It does not cover a hanging file system under an embedded H2, or a server that has stopped
+   * reading from its connection.
+   */
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.jdbc.timeout",
       Duration.ofSeconds(5), Duration.ofMillis(100), Duration.ofMinutes(10),
       "how long a database that is an acceptor may take to answer before it counts as failed");
