@@ -163,7 +163,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.threads = new NodeThreads(clock, timers, loop, parts.callbacks(),
         new CallerFutures(parts.callbacks(), loop, budget.results()),
         plan.group().isMaster() ? new MachineThread(this + "-machine") : parts.pool().machine(),
-        true);
+        outlet, true);
     this.replica = new HostedReplica(plan.copy().id(), plan.link(), clock, timers,
         plan.group().isMaster() ? timers : parts.pool().rounds(loop, timers));
   }

@@ -174,7 +174,8 @@ final class LogNode implements NodeKind<Node> {
         new ProcessSpace(capacity, () -> inHost.isEmpty() && output().isDiskSlow());
     certificate.offeredTo(assembled.transport());
     worker = new MachineWorker(config.node().name(), threads.loop(), threads.machine(),
-        threads.callbacks().watchdog(), machine.overridden(), () -> doing(composer.howToSkip()));
+        threads.outlet(), threads.callbacks().watchdog(), machine.overridden(),
+        () -> doing(composer.howToSkip()));
     core = new NodeCore(layers, new Surroundings(network, space,
         passives, Optional.of(OwnSettings.of(config, hidden.innermost(), certificate)),
         config.equalAtAllNodes(),

@@ -16,11 +16,12 @@ import java.util.concurrent.Executor;
  * The loop of a node, and the threads that run the callbacks of its users.
  *
  * @param machine runs the state machine, one task at a time
+ * @param outlet passes on what a turn hands to other threads
  * @param shared whether they belong to a host, which does not log each start and stop of a replica
  */
 record NodeThreads(
     Clock clock, LoopTimers timers, EventLoop loop, CallbackExecutor callbacks,
-    CallerFutures completions, Executor machine, boolean shared) {
+    CallerFutures completions, Executor machine, Executor outlet, boolean shared) {
   /** Does not start the loop. Without {@code callers}, a thread of the node runs the callbacks. */
   static NodeThreads of(NodeConfig config, Optional<Executor> callers) {
     String name = "synod-" + config.node();
@@ -29,7 +30,7 @@ record NodeThreads(
     EventLoop loop = new EventLoop(name, timers, config.get(RuntimeSettings.SPIN).toNanos());
     CallbackExecutor callbacks = new CallbackExecutor("node " + config.node(), name, callers);
     return new NodeThreads(clock, timers, loop, callbacks, new CallerFutures(callbacks, loop),
-        new MachineThread(name + "-machine"), false);
+        new MachineThread(name + "-machine"), Runnable::run, false);
   }
 
   /** Ends the threads besides the loop, unless they are shared. */

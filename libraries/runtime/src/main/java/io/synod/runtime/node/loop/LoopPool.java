@@ -79,7 +79,7 @@ public final class LoopPool implements AutoCloseable {
     return threads.getQueue().size() + rounds.size() > CROWD_PER_THREAD * size;
   }
 
-  /** For what the turns hand to the disk and the network; see {@link Outlet}. */
+  /** For what the turns hand to other threads; see {@link Outlet}. */
   public Executor outlet() {
     return outlet;
   }

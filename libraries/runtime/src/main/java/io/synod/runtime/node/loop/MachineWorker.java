@@ -30,6 +30,7 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private final String name;
   private final EventLoop loop;
   private final Executor threads;
+  private final Executor outlet;
   private final Watchdog watchdog;
   private final Set<Hook> overridden;
   private final Supplier<String> doing;
@@ -43,13 +44,16 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   /**
    * Nothing runs before the first work.
    *
+   * @param outlet passes the work of a turn on; a host collects that of many groups, so that its
+   *     threads are not woken for each
    * @param doing says on any thread what the state machine does, as a sentence for the log
    */
-  public MachineWorker(String name, EventLoop loop, Executor threads, Watchdog watchdog,
-      Set<Hook> overridden, Supplier<String> doing) {
+  public MachineWorker(String name, EventLoop loop, Executor threads, Executor outlet,
+      Watchdog watchdog, Set<Hook> overridden, Supplier<String> doing) {
     this.name = name;
     this.loop = loop;
     this.threads = threads;
+    this.outlet = outlet;
     this.watchdog = watchdog;
     this.overridden = overridden;
     this.doing = doing;
@@ -67,11 +71,16 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
 
   /** Hands over all that the turn has asked for. */
   public void endOfTurn() {
+    handOver(outlet);
+  }
+
+  private void handOver(Executor through) {
     if (requested != null) {
-      running = new Run(requested);
+      Run run = new Run(requested);
+      running = run;
       requested = null;
-      running.work.begin();
-      threads.execute(running::onMachine);
+      run.work.begin();
+      through.execute(() -> threads.execute(run::onMachine));
     } else if (running != null) {
       running.noteIfAwaited();
     }
@@ -79,7 +88,7 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
 
   @Override
   public void await() {
-    endOfTurn();
+    handOver(Runnable::run); // the outlet may need the thread that waits here
     if (running != null) {
       while (!loop.isStopping() && !returns(running.returned, LOOK_MILLIS)) {
         EventLoop.forgetInterrupt();

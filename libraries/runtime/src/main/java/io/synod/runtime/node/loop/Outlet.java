@@ -7,9 +7,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Collects what the loops of a pool hand to the disk and the network, and passes it on when the
- * loops that wait now have had their turns. So many groups share one write and one fsync. If no
- * loop waits, nothing is delayed. Tasks run in order, and must not throw. Thread-safe.
+ * Collects what the loops of a pool hand to the disk, the network and the state machines, and
+ * passes it on when the loops that wait now have had their turns. So many groups share one write,
+ * one fsync and one wake-up. If no loop waits, nothing is delayed. Tasks run in order, and must not
+ * throw. Thread-safe.
  */
 final class Outlet implements Executor {
   /** Without a limit, each message would queue twice on an overloaded host. */

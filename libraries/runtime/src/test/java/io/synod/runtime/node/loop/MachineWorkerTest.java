@@ -1,0 +1,50 @@
+package io.synod.runtime.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+
+import io.synod.callbacks.Watchdog;
+import io.synod.replication.machine.MachineRunner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class MachineWorkerTest {
+  private final Watchdog watchdog = new Watchdog("watchdog");
+  private final List<Runnable> outlet = new ArrayList<>();
+  private final MachineRunner.Work work = mock(MachineRunner.Work.class);
+  private final MachineWorker worker = new MachineWorker("n1",
+      new EventLoop("loop", new LoopTimers(new SystemClock()), 0), Runnable::run, outlet::add,
+      watchdog, Set.of(), () -> "");
+
+  @AfterEach
+  void close() {
+    watchdog.close();
+  }
+
+  @Test
+  void theWorkOfATurnLeavesThroughTheOutlet() {
+    worker.start(work);
+    worker.endOfTurn();
+    verify(work, never()).run(any(), any());
+
+    outlet.forEach(Runnable::run);
+    verify(work).run(any(), any());
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aLoopThatWaitsForItsWorkDoesNotDependOnTheOutlet() {
+    worker.start(work);
+    worker.await();
+
+    verify(work).end();
+    assertThat(outlet).isEmpty();
+  }
+}
