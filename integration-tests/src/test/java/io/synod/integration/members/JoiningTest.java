@@ -84,13 +84,20 @@ class JoiningTest {
     eventually(() -> assertThat(Count.at(learner)).isEqualTo(3));
   }
 
-  /** n1 has founded a cluster with three disks, and has added n2, which knows no members. */
-  private Node joinedOverDisks() throws Exception {
+  private String[] overDisks() {
+    return new String[] {"synod.variant", "disk-paxos", "synod.passive.allowed", "" + directory};
+  }
+
+  /** n1 has founded a cluster with five disks, and has added n2, which knows no members. */
+  private Node joinedOverDisks(int mounted) throws Exception {
     List<String> members = new ArrayList<>(List.of(nodes.seats("n1") + "=proposer"));
-    for (String disk : List.of("d1", "d2", "d3")) {
-      members.add(disk + "@disk://" + Files.createDirectory(directory.resolve(disk)));
+    for (int i = 1; i <= 5; i++) {
+      members.add("d" + i + "@disk://" + directory.resolve("d" + i));
+      if (i <= mounted) {
+        Files.createDirectory(directory.resolve("d" + i));
+      }
     }
-    String[] keys = {"synod.variant", "disk-paxos", "synod.passive.allowed", directory.toString()};
+    String[] keys = overDisks();
     Node first = nodes.start("n1",
         nodes.builder("n1", new Count(0), keys).set(MEMBERS, String.join(",", members)));
     eventually(() -> Count.add(first, 1));
@@ -101,14 +108,29 @@ class JoiningTest {
 
   @Test
   void aNodeWithoutAListGoesOnAloneWithThePassiveAcceptorsOfTheFounders() throws Exception {
-    Node joined = joinedOverDisks();
+    Node joined = joinedOverDisks(5);
     eventually(() -> Count.add(joined, 1));
     Configuration members = join(joined.status()).configuration();
     nodes.get("n1").close();
 
     eventually(() -> Count.add(joined, 1));
     assertThat(members.passive()).as("so that an emptied one does not count for n2")
-        .hasSize(3).allMatch(disk -> !disk.incarnation().equals(Incarnation.FIRST_STORE));
+        .hasSize(5).allMatch(disk -> !disk.incarnation().equals(Incarnation.FIRST_STORE));
+  }
+
+  @Test
+  void aNodeWithoutAListCountsAPassiveAcceptorThatNoFounderHasMet() throws Exception {
+    Node joined = joinedOverDisks(4);
+    eventually(() -> Count.add(joined, 1));
+    nodes.get("n1").close();
+    joined.close();
+    Files.createDirectory(directory.resolve("d5"));
+    Files.move(directory.resolve("d1"), directory.resolve("unmounted-1"));
+    Files.move(directory.resolve("d2"), directory.resolve("unmounted-2"));
+
+    Node again = nodes.startEmpty("n2", new Count(0), overDisks());
+
+    eventually(() -> Count.add(again, 1));
   }
 
   @Test
