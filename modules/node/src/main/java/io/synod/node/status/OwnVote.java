@@ -96,7 +96,7 @@ final class OwnVote {
     String isNew = "the store of " + self + " is new";
     return switch (why.reason()) {
       case BOOTSTRAP_FORBIDDEN ->
-          new Finding(Kind.NEW_CLUSTER, ChangeSettings.bootstrapForbidden(self) + orAwaitsCall());
+          new Finding(Kind.NEW_CLUSTER, awaitsCall() + ChangeSettings.bootstrapForbidden(self));
       case CLUSTER_EXISTS -> new Finding(Kind.NO_VOTE, isNew + ", but its cluster exists already,"
           + " with the members " + members.active().ids() + ". If a quorum has its data, run '"
           + replaceCommand() + "'; otherwise see 'Lost majority' in docs/repair.md. For a new"
@@ -122,9 +122,9 @@ final class OwnVote {
     };
   }
 
-  private String orAwaitsCall() {
-    return members.active().members().size() > 1 ? "" : ". For a running cluster, "
-        + context.self() + " is not a member yet, and waits for 'synod members add' or 'replace'";
+  private String awaitsCall() {
+    return members.active().members().size() > 1 ? "" : context.self() + " is not a member yet, and"
+        + " waits for 'synod members add' or 'replace'. If it is not meant to join a cluster: ";
   }
 
   private String replaceCommand() {
