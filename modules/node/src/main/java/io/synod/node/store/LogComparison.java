@@ -18,7 +18,6 @@ import io.synod.node.store.StoreEvent.LogDiverged;
 import io.synod.node.store.StoreEvent.ResultChanged;
 import io.synod.peers.timing.Schedule;
 import io.synod.replication.log.LogDigests;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +47,8 @@ final class LogComparison {
   private final Consumer<StoreEvent> events;
   private final Map<NodeId, Peer> peers = new TreeMap<>();
   private final Set<NodeId> differing = new TreeSet<>();
-  /** Messages of nodes whose logs are not known well enough yet: the last message of each kind. */
-  private final Map<NodeId, List<Message>> postponed = new TreeMap<>();
+  /** Messages of nodes whose logs are not known well enough yet. */
+  private final Map<NodeId, Postponed> postponed = new TreeMap<>();
   private QuorumSystem quorums;
   private List<NodeId> replicas = List.of();
   private boolean running;
@@ -160,9 +159,7 @@ final class LogComparison {
    * the message instead, a node with a bad connection might never get an answer.
    */
   void postpone(NodeId peer, Message message) {
-    List<Message> messages = postponed.computeIfAbsent(peer, id -> new ArrayList<>());
-    messages.removeIf(earlier -> earlier.getClass() == message.getClass());
-    messages.add(message);
+    postponed.computeIfAbsent(peer, id -> new Postponed()).add(message);
     ask(peer);
   }
 
@@ -171,8 +168,8 @@ final class LogComparison {
    * log.
    */
   List<Message> released(NodeId peer) {
-    List<Message> messages = isCurrent(peer) ? postponed.remove(peer) : null;
-    return messages == null ? List.of() : messages;
+    Postponed kept = isCurrent(peer) ? postponed.remove(peer) : null;
+    return kept == null ? List.of() : kept.inOrder();
   }
 
   boolean hasPostponed(NodeId peer) {
