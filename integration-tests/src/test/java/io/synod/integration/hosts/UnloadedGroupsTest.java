@@ -4,15 +4,26 @@ import static io.synod.integration.hosts.CounterHosts.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.admin.AdminServer;
+import io.synod.admin.ServerMetrics;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.HostChange;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.transport.PeerAddress;
+import io.synod.commands.node.ConfigurationLoader;
+import io.synod.integration.harness.Examples;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
+import io.synod.testkit.cluster.FreePorts;
 import java.lang.ref.WeakReference;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -115,6 +126,42 @@ class UnloadedGroupsTest {
         join(asked.status());
         return inHeap("g1") == 0 && inHeap("g0") == 1;
       });
+      assertThat(machines.get("g0")).hasSize(3);
+    }
+  }
+
+  @Test
+  void anUnloadedReplicaCanBeClosed() throws Exception {
+    try (CounterHosts hosts = start()) {
+      hosts.assertCountTo(1, hosts.create("multi-paxos"));
+      Node held = hosts.replica("g0");
+      awaitUnloaded(List.of("g0"));
+
+      held.close();
+
+      join(held.stopped());
+      assertThat(join(held.submit(new byte[0]))).isInstanceOfSatisfying(Outcome.Rejected.class,
+          rejected -> assertThat(rejected.reason()).isEqualTo(Outcome.Rejected.Reason.CLOSED));
+    }
+  }
+
+  @Test
+  void theAdminPortShowsAGroupWithoutLoadingIt() throws Exception {
+    NodeConfig config = ConfigurationLoader.required(
+        Examples.root().resolve("examples/hosts/h1.properties"), Map.of());
+    try (CounterHosts hosts = start();
+        ServerMetrics metrics = new ServerMetrics();
+        AdminServer admin =
+            new AdminServer((ServerHost) hosts.host(1), metrics, config, () -> Health.GOOD)) {
+      String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+      admin.start(PeerAddress.parse(address));
+      hosts.assertCountTo(1, hosts.create("multi-paxos"));
+      awaitUnloaded(List.of("g0"));
+
+      assertThat(URI.create("http://" + address + "/group?group=g0").toURL().openStream())
+          .asString(StandardCharsets.UTF_8)
+          .contains("\"g0\"")
+          .containsPattern("\"replica\": ?null");
       assertThat(machines.get("g0")).hasSize(3);
     }
   }

@@ -1,0 +1,63 @@
+package io.synod.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.ClusterAccess;
+import io.synod.api.node.NodeResources;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.Outcome.Rejected.Reason;
+import io.synod.callbacks.CallbackExecutor;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ReplicaLineTest {
+  private static final int ROOM_BYTES = 1_000;
+
+  private final CallbackExecutor callbacks = new CallbackExecutor("host", "host", Optional.empty());
+  private final AtomicLong room = new AtomicLong(ROOM_BYTES);
+
+  @AfterEach
+  void close() {
+    callbacks.close();
+  }
+
+  private ReplicaLine neverLoaded(String group, long timeoutNanos) {
+    return new ReplicaLine(new GroupId(group, 1), new NodeId("n1"), () -> {}, new ReplicaLine.Host(
+        callbacks, mock(ClusterAccess.class), mock(NodeResources.class), room, timeoutNanos));
+  }
+
+  private static CompletableFuture<Outcome> submit(ReplicaLine line, int bytes) {
+    return line.handle().submit(new byte[bytes]).toCompletableFuture();
+  }
+
+  private static Reason reasonOf(CompletableFuture<Outcome> outcome) {
+    return ((Outcome.Rejected) outcome.orTimeout(30, TimeUnit.SECONDS).join()).reason();
+  }
+
+  @Test
+  void theCallsThatWaitForAllReplicasOfAHostShareOneLimit() {
+    ReplicaLine first = neverLoaded("first", TimeUnit.HOURS.toNanos(1));
+    ReplicaLine second = neverLoaded("second", TimeUnit.HOURS.toNanos(1));
+    CompletableFuture<Outcome> large = submit(first, ROOM_BYTES);
+
+    assertThat(reasonOf(submit(second, 1))).isEqualTo(Reason.OVERLOADED);
+    assertThat(large).isNotDone();
+
+    first.ended(Optional.empty());
+    assertThat(reasonOf(large)).isEqualTo(Reason.CLOSED);
+    assertThat(room).hasValue(ROOM_BYTES);
+  }
+
+  @Test
+  void aCallThatHasWaitedTooLongIsRejectedAndFreesItsBytes() {
+    assertThat(reasonOf(submit(neverLoaded("group", 1), ROOM_BYTES))).isEqualTo(Reason.UNAVAILABLE);
+    assertThat(room).hasValue(ROOM_BYTES);
+  }
+}
