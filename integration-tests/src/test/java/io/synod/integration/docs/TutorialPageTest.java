@@ -39,8 +39,8 @@ class TutorialPageTest extends PageTest {
     expect(Section.TUTORIAL_SURVIVOR, Section.TUTORIAL_SURVIVOR.commands());
     String acceptors = "curl -s $(port n2)/status | grep -o 'role.:.acceptor' | echo $(wc -l) vote";
     assertThat(shell.run(acceptors)).contains("1 vote");
-    assertThat(shell.run("curl -s $(port n2)/ $(port n2)/metrics"))
-        .contains("dashboard.js", "synod_leading 1.0");
+    assertThat(shell.run("curl -s $(port n2)/")).contains("dashboard.js");
+    shell.runUntil("curl -s $(port n2)/metrics", "synod_leading 1.0");
     shell.run("start n3; start n4");
     shell.runUntil(acceptors, "3 vote");
     shell.run(Section.TUTORIAL_END.commands());

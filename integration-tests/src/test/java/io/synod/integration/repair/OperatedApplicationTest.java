@@ -131,7 +131,8 @@ public class OperatedApplicationTest {
     Path backup = directory.resolve("monday.gz");
 
     assertThat(synod(0, "status", "--server", admin(0))).contains("n0");
-    assertThat(page("/metrics")).contains("synod_leading 1.0", "jvm_memory_used_bytes");
+    await().atMost(Duration.ofSeconds(30)).untilAsserted(
+        () -> assertThat(page("/metrics")).contains("synod_leading 1.0", "jvm_memory_used_bytes"));
     assertThat(page("/")).contains("dashboard.js");
     synod(0, "backup", "--server", admin(0), backup);
     stopAll();

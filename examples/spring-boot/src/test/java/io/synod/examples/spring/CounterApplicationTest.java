@@ -1,6 +1,7 @@
 package io.synod.examples.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -8,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +35,9 @@ class CounterApplicationTest {
       assertThat(body(count(application))).isEqualTo("1\n");
       assertThat(body(count(application))).isEqualTo("2\n");
       assertThat(body(get(base + "/actuator/health"))).contains("\"leader\":\"n1\"");
-      assertThat(body(get(base + "/actuator/metrics/synod.leading"))).contains("\"value\":1.0");
+      // A gauge may be a second old.
+      await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+          body(get(base + "/actuator/metrics/synod.leading"))).contains("\"value\":1.0"));
     }
   }
 
