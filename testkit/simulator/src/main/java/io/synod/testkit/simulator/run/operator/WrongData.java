@@ -13,6 +13,8 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Starts a member with data that is not its own. The cluster must go on, and that node say so. */
@@ -65,7 +67,7 @@ record WrongData(Site site) {
     other.moveTo(member);
     site.time().pass(MEETING);
     site.console().requireService(3, "StrangerStopsNobody", mistake);
-    requireNotHealthy(stranger, mistake);
+    requireNotHealthy(stranger, other.console(), mistake);
     stranger.crash();
     site.addresses().separate();
     site.run().faults().release(member);
@@ -100,11 +102,19 @@ record WrongData(Site site) {
     });
   }
 
-  /** One that has a quorum by itself, with its master or its disks, goes on, but must warn. */
-  private void requireNotHealthy(SimulatedNode stranger, String mistake) {
-    boolean mayGoOn = VariantTraits.of(site.run().variant()).mayLeadAlone();
+  /** One that is a quorum by its weight, or with its master or disks, goes on, but must warn. */
+  private void requireNotHealthy(SimulatedNode stranger, Console its, String mistake) {
     site.time().require("StrangerSaysSo", mistake, () -> !Console.isReady(stranger)
-        || mayGoOn && stranger.process().warning().orElse("").contains("another cluster"),
+        || mayGoOn(stranger.id(), its.active())
+            && stranger.process().warning().orElse("").contains("another cluster"),
         () -> "it says that it is ready");
+  }
+
+  private boolean mayGoOn(NodeId alone, Configuration members) {
+    Set<NodeId> others = new TreeSet<>(members.ids());
+    others.remove(alone);
+    VariantTraits traits = VariantTraits.of(site.run().variant());
+    return traits.mayLeadAlone()
+        || !others.isEmpty() && traits.tolerance(members).decidesWithout(others);
   }
 }
