@@ -23,6 +23,10 @@ record Backlog(List<TableFile> files, int baseLevel, FileSizes sizes) {
     }
     List<TableFile> oldest = in(0).stream().sorted(Comparator.comparingLong(TableFile::sequence))
         .limit(FileSizes.FILES_IN_LEVEL_0).toList();
+    // Large batches make large files. Commands need room, too, while the piece is written.
+    while (oldest.size() > 1 && TableFile.bytesOf(oldest) + base > roomBytes / 2) {
+      oldest = oldest.subList(0, oldest.size() - 1);
+    }
     return oldest.isEmpty() ? Optional.empty()
         : Optional.of(new Piece(oldest, baseLevel, TableFile.bytesOf(oldest) + base));
   }
