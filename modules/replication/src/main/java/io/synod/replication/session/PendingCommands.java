@@ -2,6 +2,7 @@ package io.synod.replication.session;
 
 import io.synod.api.broadcast.TotalOrderBroadcast.RunLimit;
 import io.synod.api.format.Feature;
+import io.synod.api.model.Invariant;
 import io.synod.api.replication.Outcome;
 import io.synod.peers.retransmission.Retransmission;
 import io.synod.replication.log.CommandRun;
@@ -25,7 +26,9 @@ public final class PendingCommands {
   private final LongSupplier session;
   private final Intake intake;
   private final Retransmission retransmission;
+  /** The highest sequence that a command has got. */
   private long last;
+  /** The size of the commands in both queues. */
   private long bytes;
 
   /**
@@ -99,10 +102,20 @@ public final class PendingCommands {
 
   void add(Pending pending) {
     if (pending.sequence != 0) {
+      Invariant.atLeast(pending.sequence - last, 1, "the step to a session's next command");
       last = pending.sequence;
     }
     bytes += pending.size;
     unsent.add(pending);
+  }
+
+  /** That command has left its queue. */
+  private void removed(Pending pending) {
+    bytes -= pending.size;
+    Invariant.atLeast(bytes, 0, "bytes of a session's commands");
+    if (bytes != 0 && isEmpty()) {
+      throw Invariant.broken("session %s has no command, but %s bytes", session.getAsLong(), bytes);
+    }
   }
 
   /** For a client's session: this command need not be sent. */
@@ -186,7 +199,7 @@ public final class PendingCommands {
     boolean isLate = intake.throttle().isTooLate(pending.deadlineNanos);
     if (isLate && pending.sequence == 0) {
       unsent.remove();
-      bytes -= pending.size;
+      removed(pending);
       timeOut(pending);
       return false;
     } else if (isLate && Feature.WITHDRAWALS.isIn(intake.level().getAsInt())) {
@@ -242,7 +255,7 @@ public final class PendingCommands {
       return false;
     }
     queue.poll();
-    bytes -= head.size;
+    removed(head);
     if (head.stage == Stage.ENTERED) {
       intake.throttle().answered(head.size);
     }
@@ -278,7 +291,7 @@ public final class PendingCommands {
       late.add(pending);
       if (pending.sequence == 0) {
         waiting.remove();
-        bytes -= pending.size;
+        removed(pending);
       }
     }
     late.forEach(PendingCommands::timeOut);
@@ -317,11 +330,10 @@ public final class PendingCommands {
   /** The node stops. Rejects the commands of its own session that have not entered the log. */
   void rejectUnsent(Outcome rejection) {
     List<Pending> all = unsent.stream().filter(pending -> pending.sequence == 0).toList();
-    unsent.removeIf(pending -> pending.sequence == 0);
-    for (Pending pending : all) {
-      bytes -= pending.size;
-      pending.waiter.answered(0, rejection);
+    for (int i = 0; i < all.size(); i++) {
+      removed(unsent.removeLast()); // commands get their numbers in order
     }
+    all.forEach(pending -> pending.waiter.answered(0, rejection));
   }
 
   /** Whether a caller waits for a command. */
