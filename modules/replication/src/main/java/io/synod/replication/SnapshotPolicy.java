@@ -3,12 +3,16 @@ package io.synod.replication;
 import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Invariant;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.peers.timing.Durations;
+import io.synod.replication.SnapshotReason.Log;
+import io.synod.replication.SnapshotState.Failed;
+import io.synod.replication.SnapshotState.Running;
 import io.synod.replication.apply.MachineSnapshots;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
@@ -17,10 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Decides when a snapshot is taken, and runs it. First it persists a checkpoint of everything that
- * is not in the snapshot. Once the snapshot is complete, all records before the checkpoint may be
- * deleted. If user code fails, the log is kept, and another snapshot is tried later, after growing
- * delays. A node that is short of heap or disk space takes its snapshots earlier.
+ * Takes a snapshot when there is a {@link SnapshotReason}. First it persists a checkpoint of all
+ * that is not in the snapshot. Once the snapshot is complete, all records before the checkpoint may
+ * be deleted. After a failure the log is kept, and the next attempts follow after growing pauses.
  */
 public final class SnapshotPolicy {
   /** A snapshot that stops the state machine for no longer is not worth a line in the log. */
@@ -41,8 +44,6 @@ public final class SnapshotPolicy {
    */
   private static final int PART = 4;
   private static final FixedLimit LEAST_GAIN = new FixedLimit(1 << 20, 2 << 10);
-  /** Snapshots that only shorten a replay take at most this part of the state machine's time. */
-  private static final int PART_OF_REPLAY = 10;
   private static final long NO_CHECKPOINT = -1;
   private static final int LEAST_GAIN_PART = 16;
   /** The logs of a host share the least gain, but each snapshot must be worth its file. */
@@ -65,17 +66,9 @@ public final class SnapshotPolicy {
   private long knownDeletions;
   private long checkpoints;
   private long longestPauseMillis = UNNOTICED_MILLIS;
-  private boolean running;
-  /** The journal may have many needless records that {@link #bytes} does not count. */
+  /** See {@link SnapshotReason#LEFTOVERS}. */
   private boolean hasLeftovers;
-  /**
-   * The number of failed attempts since the last snapshot, the reason of the last failure, and the
-   * pause after it.
-   */
-  private int failures;
-  private String failure = "";
-  private long failedNanos;
-  private long pauseNanos;
+  private SnapshotState state = new SnapshotState.Idle();
 
   /** The node, as this policy uses it. */
   public interface SnapshotSource {
@@ -136,11 +129,13 @@ public final class SnapshotPolicy {
 
   /** The journal has grown by a value of the log, or by a record of a plugin. */
   public void applied(int size) {
+    Invariant.atLeast(size, 0, "the size of a record");
     bytes += size;
   }
 
   /** The state machine has needed that time for a value of the log. */
   public void spent(long nanos) {
+    Invariant.atLeast(nanos, 0, "the time of the state machine");
     replayNanos += nanos;
   }
 
@@ -150,54 +145,60 @@ public final class SnapshotPolicy {
   }
 
   public void endOfTurn() {
-    long now = context.clock().nanos();
-    boolean mayTry = failures == 0
-        || now - failedNanos >= (snapshotSource.hasGap() ? pauseNanos / HURRY : pauseNanos);
-    if (!running && mayTry && snapshots.keepsDeletedFiles() && snapshotSource.quiet()) {
-      replaceFiles(now);
-    }
-    if (!running && mayTry && snapshotSource.quiet() && (isShortOfSpace() || isDue(now))) {
-      compact();
-    } else if (!running && snapshotSource.deletions() != knownDeletions && snapshotSource.quiet()
-        && now - takenNanos >= TimeUnit.SECONDS.toNanos(FIRST_PAUSE_SECONDS)) {
-      takeSmaller(now);
-    }
-  }
-
-  /**
-   * Deleted data leaves a full disk only with the snapshot that has it. If there is no room for
-   * another one of that size, the state is measured first: an attempt that fails costs space.
-   */
-  private void takeSmaller(long now) {
-    knownDeletions = snapshotSource.deletions();
-    takenNanos = now;
-    if (snapshots.refusalReason(snapshots.rewrittenBytes()).isEmpty()) {
-      take(Snapshots.Writing.NOBODY);
+    if (!mayBegin()) {
       return;
     }
-    InstanceId last = snapshotSource.position();
-    new Attempt(last, 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY).measure();
-  }
-
-  /** A snapshot is known by its instance, so an idle log needs one more for the next snapshot. */
-  private void replaceFiles(long now) {
-    if (!isSaved() && snapshots.isDiskFull()) {
-      takeWithoutCheckpoint(now);
-    } else if (!isSaved()) {
-      take(Snapshots.Writing.NOBODY);
-    } else if (now - advancedNanos >= Durations.COSTLY_RESEND) {
+    long now = context.clock().nanos();
+    boolean backsOff = state instanceof Failed last
+        && now - last.atNanos() < last.pauseNanos() / (snapshotSource.hasGap() ? HURRY : 1);
+    // A snapshot is known by its instance, so an idle log needs one more for the next snapshot.
+    if (!backsOff && snapshots.keepsDeletedFiles() && isSaved()
+        && now - advancedNanos >= Durations.COSTLY_RESEND) {
       advancedNanos = now;
       snapshotSource.advanceLog();
     }
+    SnapshotReason.of(facts(now, backsOff), snapshotSource::isOwnTurn).ifPresent(this::begin);
   }
 
-  /**
-   * A checkpoint makes the journal allocate, and the replaced files may have taken the room for
-   * that. The journal stays whole, as after a crash between a snapshot and its checkpoint's fsync.
-   */
-  private void takeWithoutCheckpoint(long now) {
-    takenNanos = now;
-    new Attempt(snapshotSource.position(), 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY).write();
+  private boolean mayBegin() {
+    return !(state instanceof Running) && snapshotSource.quiet();
+  }
+
+  private SnapshotReason.Facts facts(long now, boolean backsOff) {
+    long size = Math.max(everyBytes, usualGain(snapshots.rewrittenBytes()));
+    boolean hasDeletions = snapshotSource.deletions() != knownDeletions
+        && now - takenNanos >= TimeUnit.SECONDS.toNanos(FIRST_PAUSE_SECONDS);
+    return new SnapshotReason.Facts(new Log(bytes, now - takenNanos, replayNanos),
+        new Log(size, everyNanos, everyReplayNanos), backsOff ? Long.MAX_VALUE : maxLogBytes(),
+        lastPauseNanos, snapshots.keepsDeletedFiles() && !isSaved(), snapshotSource.hasGap(),
+        hasLeftovers, hasDeletions, backsOff);
+  }
+
+  private void begin(SnapshotReason reason) {
+    if (reason == SnapshotReason.DELETIONS) {
+      takeSmaller();
+    } else if (reason == SnapshotReason.REPLACED_FILES && snapshots.isDiskFull()) {
+      // A checkpoint makes the journal allocate, and the replaced files may have taken that room.
+      // The journal stays whole, as after a crash between a snapshot and its checkpoint's fsync.
+      withoutCheckpoint().write();
+    } else {
+      compact();
+    }
+  }
+
+  /** Without room for the size of the last snapshot, measures first: a failure costs space. */
+  private void takeSmaller() {
+    knownDeletions = snapshotSource.deletions();
+    if (snapshots.refusalReason(snapshots.rewrittenBytes()).isEmpty()) {
+      take(Snapshots.Writing.NOBODY);
+    } else {
+      withoutCheckpoint().measure();
+    }
+  }
+
+  private Attempt withoutCheckpoint() {
+    takenNanos = context.clock().nanos();
+    return new Attempt(snapshotSource.position(), 0, NO_CHECKPOINT, Snapshots.Writing.NOBODY);
   }
 
   private boolean isSaved() {
@@ -205,16 +206,13 @@ public final class SnapshotPolicy {
         .equals(snapshotSource.position());
   }
 
-  /**
-   * Whether the heap or the disk cannot hold more log, so that nothing may delay the next snapshot.
-   * A quarter of the memory is left for what is decided while it is written.
-   */
-  public boolean isShortOfSpace() {
+  /** What heap and disk can hold. A quarter of the memory is left for the time of the snapshot. */
+  private long maxLogBytes() {
     long floor = (long) (leastGain * Math.max(LEAST_SHARE, snapshots.logShare()));
     long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(floor, snapshots.rewrittenBytes()));
     long inMemory = snapshots.archive() == LogArchive.NONE
         ? snapshots.logMemory() / 4 * 3 : Long.MAX_VALUE;
-    return bytes >= Math.min(inMemory, onDisk) || hasLeftovers || snapshotSource.hasGap();
+    return Math.min(inMemory, onDisk);
   }
 
   /** The bytes that must be freed to be worth writing a state of that size to a disk again. */
@@ -231,25 +229,13 @@ public final class SnapshotPolicy {
     return stateBytes / PART;
   }
 
-  private boolean isDue(long now) {
-    long overdue = bytes / Math.max(1, Math.max(everyBytes, usualGain(snapshots.rewrittenBytes())));
-    if (everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos) {
-      overdue = Math.max(overdue, 1); // an idle log makes all replicas due at once
-    }
-    if (everyReplayNanos > 0 && bytes > 0) {
-      overdue = Math.max(
-          overdue, replayNanos / Math.max(everyReplayNanos, PART_OF_REPLAY * lastPauseNanos));
-    }
-    return overdue > 0 && snapshotSource.isOwnTurn(overdue);
-  }
-
   /** Takes a snapshot now; false if another one is running or decisions are held back. */
   public boolean take(Snapshots.Writing then) {
     return take(snapshots.rewrittenBytes(), then);
   }
 
   private boolean take(long expectedBytes, Snapshots.Writing then) {
-    if (running || !snapshotSource.quiet()) {
+    if (!mayBegin()) {
       return false;
     }
     InstanceId last = snapshotSource.position();
@@ -278,11 +264,9 @@ public final class SnapshotPolicy {
   /** {@code cause} is null if user code did not cause the failure. */
   private void failed(
       InstanceId last, String why, Throwable cause, long maxPause, Snapshots.Writing then) {
-    long pause = Math.min(maxPause, FIRST_PAUSE_SECONDS << Math.min(failures, Integer.SIZE));
-    failures++;
-    failure = why;
-    failedNanos = context.clock().nanos();
-    pauseNanos = TimeUnit.SECONDS.toNanos(pause);
+    int before = state.failure().map(Failed::count).orElse(0);
+    long pause = Math.min(maxPause, FIRST_PAUSE_SECONDS << Math.min(before, Integer.SIZE));
+    state = new Failed(before + 1, why, context.clock().nanos(), TimeUnit.SECONDS.toNanos(pause));
     String line = "the snapshot as of instance " + last + " failed, the node continues: " + why
         + ". The log is kept and grows until a snapshot succeeds; the next one is tried in " + pause
         + " s";
@@ -297,7 +281,7 @@ public final class SnapshotPolicy {
   /** The reason why a snapshot that is due does not exist. */
   public Optional<String> problem() {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(context.clock().nanos() - takenNanos);
-    if (running && seconds >= LONG_SECONDS) {
+    if (state instanceof Running && seconds >= LONG_SECONDS) {
       return Optional.of("a snapshot has been in progress for " + seconds + " s; the log is kept");
     }
     return lastFailure();
@@ -305,8 +289,8 @@ public final class SnapshotPolicy {
 
   /** Empty unless the last snapshot has failed. */
   public Optional<String> lastFailure() {
-    return failures == 0 ? Optional.empty() : Optional.of(
-        "the last snapshot failed (" + failures + " in a row): " + failure + "; the log is kept");
+    return state.failure().map(last -> "the last snapshot failed (" + last.count() + " in a row): "
+        + last.why() + "; the log is kept");
   }
 
   /**
@@ -348,8 +332,9 @@ public final class SnapshotPolicy {
     }
 
     private void begin(boolean isWritten, Consumer<SnapshotContent> ofView) {
+      Invariant.check(!(state instanceof Running), "snapshot %s begins in state %s", last, state);
       use = ofView;
-      running = true;
+      state = new Running(state);
       snapshotSource.capture(isWritten, this);
     }
 
@@ -377,7 +362,7 @@ public final class SnapshotPolicy {
     public void written(SnapshotInfo info) {
       snapshotSource.release(content);
       snapshotSource.takesSnapshot(false);
-      failures = 0;
+      state = new Running(new SnapshotState.Idle());
       snapshotSource.taken(last);
       endAfterSync(checkpoint);
       then.written(info);
@@ -385,9 +370,14 @@ public final class SnapshotPolicy {
 
     private void endAfterSync(long served) {
       context.effects().afterSync(() -> {
-        running = false;
+        stopRunning();
         dropBefore(served);
       });
+    }
+
+    private void stopRunning() {
+      Invariant.check(state instanceof Running, "snapshot %s ends in state %s", last, state);
+      state = ((Running) state).after();
     }
 
     @Override
@@ -408,7 +398,7 @@ public final class SnapshotPolicy {
     }
 
     private void end() {
-      running = false;
+      stopRunning();
       snapshotSource.takesSnapshot(false);
       if (content != null) {
         snapshotSource.release(content);
@@ -434,7 +424,7 @@ public final class SnapshotPolicy {
 
   /** Records that no snapshot replaces, such as the votes of an auxiliary, may be deleted. */
   public void compact() {
-    if (!running && snapshotSource.quiet() && isSaved()) {
+    if (mayBegin() && isSaved()) {
       takenNanos = context.clock().nanos();
       installed();
     } else {
@@ -454,6 +444,7 @@ public final class SnapshotPolicy {
    * and its own call will follow.
    */
   private void dropBefore(long checkpoint) {
+    Invariant.atLeast(checkpoints, checkpoint, "the number of checkpoints");
     if (checkpoint == checkpoints) {
       context.effects().dropBeforeCheckpoint();
     }

@@ -1,6 +1,6 @@
 /**
  * The replicated state machine over total order broadcast. {@code Replica} joins its parts,
- * {@code SnapshotPolicy} decides on snapshots, and {@code WaitingCallers} passes each result to its
+ * {@code SnapshotPolicy} takes snapshots, and {@code WaitingCallers} passes each result to its
  * caller. The parts, from the lowest:
  * <ul>
  * <li>{@code log} has the entries, and {@code limits} the settings.
