@@ -59,7 +59,8 @@ public final class SnapshotPolicy {
   private long bytes;
   /** The time that the state machine has needed for the log since the last snapshot. */
   private long replayNanos;
-  private long lastPauseNanos;
+  /** The time that the last snapshot took, and all attempts since. */
+  private long costNanos;
   private long takenNanos;
   private long advancedNanos;
   /** The deletions before the last snapshot, or before the last look at the size of the state. */
@@ -170,7 +171,7 @@ public final class SnapshotPolicy {
         && now - takenNanos >= TimeUnit.SECONDS.toNanos(FIRST_PAUSE_SECONDS);
     return new SnapshotReason.Facts(new Log(bytes, now - takenNanos, replayNanos),
         new Log(size, everyNanos, everyReplayNanos), backsOff ? Long.MAX_VALUE : maxLogBytes(),
-        lastPauseNanos, snapshots.keepsDeletedFiles() && !isSaved(), snapshotSource.hasGap(),
+        costNanos, snapshots.keepsDeletedFiles() && !isSaved(), snapshotSource.hasGap(),
         hasLeftovers, hasDeletions, backsOff);
   }
 
@@ -252,7 +253,6 @@ public final class SnapshotPolicy {
   }
 
   private void notePause(long nanos) {
-    lastPauseNanos = nanos;
     long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
     if (millis > longestPauseMillis) {
       longestPauseMillis = millis;
@@ -304,6 +304,9 @@ public final class SnapshotPolicy {
     private final Snapshots.Writing then;
     private Consumer<SnapshotContent> use;
     private SnapshotContent content;
+    private long replayBefore;
+    /** When the capture began. Until then the state machine worked on the log, which is no cost. */
+    private long beganNanos;
 
     Attempt(InstanceId last, long bytesBefore, long checkpoint, Snapshots.Writing then) {
       this.last = last;
@@ -315,6 +318,7 @@ public final class SnapshotPolicy {
     void write() {
       begin(true, view -> {
         knownDeletions = snapshotSource.deletions();
+        replayBefore = replayNanos;
         replayNanos = 0;
         snapshots.write(last, view, this);
       });
@@ -346,6 +350,7 @@ public final class SnapshotPolicy {
     @Override
     public void captured(SnapshotContent view, long usedNanos) {
       content = view;
+      beganNanos = context.clock().nanos() - usedNanos;
       notePause(usedNanos);
       use.accept(view);
     }
@@ -360,6 +365,7 @@ public final class SnapshotPolicy {
 
     @Override
     public void written(SnapshotInfo info) {
+      costNanos = context.clock().nanos() - beganNanos;
       snapshotSource.release(content);
       snapshotSource.takesSnapshot(false);
       state = new Running(new SnapshotState.Idle());
@@ -381,7 +387,8 @@ public final class SnapshotPolicy {
     }
 
     @Override
-    public void failed(Throwable thrown) {
+    public void failed(Throwable thrown, long usedNanos) {
+      beganNanos = context.clock().nanos() - usedNanos;
       giveUp(UserCode.threw("snapshot()", thrown), thrown, MAX_PAUSE_SECONDS);
     }
 
@@ -394,10 +401,12 @@ public final class SnapshotPolicy {
     private void giveUp(String why, Throwable cause, long maxPause) {
       end();
       bytes += bytesBefore;
+      replayNanos += replayBefore;
       SnapshotPolicy.this.failed(last, why, cause, maxPause, then);
     }
 
     private void end() {
+      costNanos += context.clock().nanos() - beganNanos;
       stopRunning();
       snapshotSource.takesSnapshot(false);
       if (content != null) {

@@ -22,7 +22,7 @@ enum SnapshotReason {
   DELETIONS(Start.EVEN_IN_BACK_OFF, Facts::hasDeletions);
 
   private static final List<SnapshotReason> ALL = List.of(values());
-  /** Snapshots that only shorten a replay take at most this part of the state machine's time. */
+  /** Snapshots that only shorten a replay take at most this part of the time of the commands. */
   private static final int PART_OF_REPLAY = 10;
 
   private enum Start { AT_ONCE, IN_TURN, EVEN_IN_BACK_OFF }
@@ -35,7 +35,7 @@ enum SnapshotReason {
    *
    * @param log since the last snapshot
    * @param every makes a snapshot due; a time of 0 never does
-   * @param costNanos for how long the last snapshot stopped the state machine
+   * @param costNanos the time of the last snapshot from its capture to its end, and of attempts since
    * @param backsOff the last attempt has failed, and the pause after it has not ended
    */
   record Facts(Log log, Log every, long maxLogBytes, long costNanos, boolean keepsDeletedFiles,

@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The old journal is deleted only after the checkpoint and the snapshot. */
 class SnapshotPolicyTest {
@@ -57,6 +59,7 @@ class SnapshotPolicyTest {
   private boolean quiet = true;
   private boolean released;
   private long deletions;
+  private int captureMillis;
   private byte[] content = {};
   private Optional<RuntimeException> thrownBySnapshot = Optional.empty();
   private Optional<RuntimeException> thrownByRelease = Optional.empty();
@@ -121,7 +124,10 @@ class SnapshotPolicyTest {
         if (backlog > 0) {
           waiting = then;
         } else {
-          thrownBySnapshot.ifPresentOrElse(then::failed, () -> then.captured(content(), 0));
+          harness.advance(captureMillis);
+          long used = Duration.ofMillis(captureMillis).toNanos();
+          thrownBySnapshot.ifPresentOrElse(
+              thrown -> then.failed(thrown, used), () -> then.captured(content(), used));
         }
       }
 
@@ -306,6 +312,71 @@ class SnapshotPolicyTest {
     policy.endOfTurn();
     assertThat(snapshots.writing()).as("nothing was applied").isFalse();
     policy.applied(1);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isTrue();
+  }
+
+  private void applyForASecond(SnapshotPolicy policy) {
+    harness.advance(1000);
+    lastApplied++;
+    policy.applied(1);
+    policy.spent(Duration.ofSeconds(1).toNanos());
+    policy.endOfTurn();
+  }
+
+  /** The state machine is always busy, also while a snapshot is written or waits for a thread. */
+  @ParameterizedTest
+  @CsvSource({"40, 0, nothing", "0, 40, nothing", "20, 20, nothing", "40, 0, snapshot()",
+      "0, 40, writeTo()"})
+  void snapshotsThatOnlyShortenAReplayTakeATenthOfTheTime(
+      int captureSeconds, int writeSeconds, String failing) {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    captureMillis = captureSeconds * 1000;
+    thrownBySnapshot =
+        Optional.of(new RuntimeException()).filter(any -> failing.equals("snapshot()"));
+    int attempts = 0;
+    for (int second = 0; second < 1900; second++) {
+      applyForASecond(policy);
+      attempts += harness.takePersisted().size();
+      if (snapshots.writing()) {
+        for (int i = 0; i < writeSeconds; i++, second++) {
+          applyForASecond(policy);
+        }
+        if (failing.equals("writeTo()")) {
+          snapshots.failed("it threw");
+        } else {
+          snapshots.written();
+        }
+      }
+      harness.forced();
+    }
+    assertThat(attempts).as("of 40 s each").isEqualTo(5);
+  }
+
+  @Test
+  void theWaitForTheBacklogIsNoCostOfASnapshot() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    backlog = 3;
+    policy.take(asked);
+    harness.advance(60_000);
+    waiting.captured(content(), 0);
+    snapshots.written();
+    harness.forced();
+    backlog = 0;
+    for (int second = 0; second < 15; second++) {
+      assertThat(snapshots.writing()).isFalse();
+      applyForASecond(policy);
+    }
+    assertThat(snapshots.writing()).isTrue();
+  }
+
+  @Test
+  void aFailedSnapshotLeavesTheReplayAsLongAsItWas() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    policy.spent(Duration.ofSeconds(15).toNanos());
+    applyForASecond(policy);
+    snapshots.failed("it threw");
+    harness.advance(5000);
     policy.endOfTurn();
     assertThat(snapshots.writing()).isTrue();
   }

@@ -31,7 +31,7 @@ public final class MachineSnapshots {
 
     void captured(SnapshotContent content, long usedNanos);
 
-    void failed(Throwable thrown);
+    void failed(Throwable thrown, long usedNanos);
 
     /** A snapshot of a peer has replaced the state before the view was taken. */
     void outdated();
@@ -114,7 +114,7 @@ public final class MachineSnapshots {
         if (content != null) {
           then.captured(content, usedNanos);
         } else if (thrown != null) {
-          then.failed(thrown);
+          then.failed(thrown, usedNanos);
         } else {
           then.outdated();
         }

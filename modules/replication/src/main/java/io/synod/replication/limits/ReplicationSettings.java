@@ -31,7 +31,8 @@ public final class ReplicationSettings {
   public static final Setting<Duration> SNAPSHOT_EVERY_REPLAY = Setting.duration(
       "synod.snapshot.every-replay", Duration.ofSeconds(15), Duration.ZERO, Duration.ofDays(30),
       "a snapshot is taken when the state machine has spent this time on the commands since the"
-          + " last one, and ten times as long as that one stopped it; 0s: never for this reason");
+          + " last one, and ten times as long as that one took to capture and write, with failed"
+          + " attempts since; 0s: never for this reason");
 
   /** The size of the log files. */
   public static final Setting<Long> KEEP_BYTES = Setting.bytes(
