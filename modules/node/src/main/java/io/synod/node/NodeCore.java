@@ -58,6 +58,7 @@ import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.change.NodeServices;
 import io.synod.replication.Replica;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineBusyException;
 import java.util.List;
 import java.util.Map;
@@ -192,7 +193,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     replication.replica().start();
     replication.checks().start();
-    replication.calls().afterLog(settings::restored);
+    replication.calls().append(Call.marker(settings::restored));
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.
@@ -414,18 +415,23 @@ public final class NodeCore implements MessageHandler {
     return store.isConfirmedByAll() && settings.isComparedWithAll();
   }
 
-  /** Asks {@code StateMachine.beforeDeletion}. The other two get the reason for no answer. */
+  /**
+   * Asks {@code StateMachine.beforeDeletion}.
+   *
+   * @param failed gets what it has thrown
+   * @param late gets the reason for a time-out
+   */
   public void beforeDeletion(
       Consumer<Optional<byte[]>> then, Consumer<String> failed, Consumer<String> late) {
-    replication.calls().request("beforeDeletion()",
-        () -> Objects.requireNonNull(layers.machine().beforeDeletion(), "the result is null"), then,
-        thrown -> {
+    replication.calls().ask(Call.of("beforeDeletion()",
+        () -> Objects.requireNonNull(layers.machine().beforeDeletion(), "the result is null"), then)
+        .until(replication.calls().requestDeadline()).onFailure(thrown -> {
           if (thrown instanceof MachineBusyException) {
             late.accept(thrown.getMessage());
           } else {
             failed.accept(UserCode.threw("beforeDeletion()", thrown));
           }
-        });
+        }));
   }
 
   /** The limits of the replicas, and the comparison of their states. */

@@ -40,6 +40,7 @@ import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineRunner;
 import io.synod.replication.verify.DivergenceChecks;
@@ -189,9 +190,10 @@ public final class Replication {
   /** {@code failed} gets what the state machine throws, or a time-out. */
   public void openWork(Consumer<OpenWork> then, Consumer<Throwable> failed) {
     long nowMillis = time.nowMillis();
-    calls().request("openWork()",
+    calls().ask(Call.of("openWork()",
         () -> Objects.requireNonNull(machine.applier().machine().openWork(nowMillis)),
-        work -> then.accept(work.and(consumers.openWork())), failed);
+        work -> then.accept(work.and(consumers.openWork())))
+        .until(calls().requestDeadline()).onFailure(failed));
   }
 
   /** As {@link Replica#drain}. */

@@ -3,6 +3,7 @@ package io.synod.replication;
 import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Call;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ public final class ForwardedDeletions {
 
   /** Remembers them, because the commands before them may come again in another message. */
   public void findIn(List<byte[]> entries, Runnable then) {
-    machine.calls().request("freesSpace()",
+    machine.calls().ask(Call.of("freesSpace()",
         () -> entries.stream().filter(this::freesSpace).toList(), deletions -> {
           if (last.size() > MAX_SESSIONS) {
             last.clear();
@@ -33,7 +34,8 @@ public final class ForwardedDeletions {
           deletions.forEach(
               entry -> last.merge(LogEntry.session(entry), LogEntry.sequence(entry), Math::max));
           then.run();
-        }, late -> {}); // their sender repeats them
+        }).until(machine.calls().requestDeadline())
+        .onFailure(late -> {})); // their sender repeats them
   }
 
   private boolean freesSpace(byte[] entry) {

@@ -52,6 +52,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineReports;
 import io.synod.replication.machine.Throttle;
@@ -182,7 +183,7 @@ public final class Replica implements ReplicatedStateMachine {
   public void start() {
     skips.start();
     startedAt = machine.handed();
-    machine.calls().afterLog(origin::start);
+    machine.calls().append(Call.marker(origin::start));
     notes.endOfTurn();
     Schedule.EXPIRE_REQUESTS.repeat(context.timers(), this::tick);
   }

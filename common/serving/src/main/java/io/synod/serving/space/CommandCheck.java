@@ -2,6 +2,7 @@ package io.synod.serving.space;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineRunner.Hook;
 import java.util.List;
@@ -40,14 +41,14 @@ public final class CommandCheck {
   public void ask(List<byte[]> commands, boolean ofClient, boolean isFull,
       Consumer<Verdict> then, Consumer<String> late) {
     open++;
-    calls.request(isFull ? "freesSpace()" : "isForMembers()",
+    calls.ask(Call.of(isFull ? "freesSpace()" : "isForMembers()",
         () -> judge(commands, ofClient, isFull), verdict -> {
           open--;
           then.accept(verdict);
-        }, failure -> {
+        }).until(calls.requestDeadline()).onFailure(failure -> {
           open--;
           late.accept(failure.getMessage());
-        });
+        }));
   }
 
   private Verdict judge(List<byte[]> commands, boolean ofClient, boolean isFull) {

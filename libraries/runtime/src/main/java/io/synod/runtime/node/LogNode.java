@@ -28,6 +28,7 @@ import io.synod.node.Surroundings;
 import io.synod.node.finding.Concerns;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineRunner.Hook;
 import io.synod.runtime.config.HeapShare;
@@ -276,14 +277,14 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public void prepare() {
-    core.replication().calls().askFirst("open()", () -> {
+    core.replication().calls().ask(Call.of("open()", () -> {
       try {
         environment.snapshots().stored().start();
       } catch (StorageException e) {
         throw new UncheckedIOException(e);
       }
       return this;
-    }, opened -> {});
+    }, opened -> {}).beforeLog());
   }
 
   @Override
@@ -353,14 +354,14 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public void whenRestored(Runnable then) {
-    core.replication().calls().afterLog(() -> {
+    core.replication().calls().append(Call.marker(() -> {
       try {
         environment.started(storage());
       } catch (StorageException e) {
         throw new UncheckedIOException(e);
       }
       then.run();
-    });
+    }));
   }
 
   @Override
@@ -384,9 +385,9 @@ final class LogNode implements NodeKind<Node> {
             threads.completions(), config));
     membership.complete(node.membership());
     MachineCalls calls = core.replication().calls();
-    threads.loop().post(() -> calls.afterLog(() -> calls.ask("background()",
-        () -> core.layers().machine().background(node),
-        listener -> listener.ifPresent(notifier::addReplaceable))));
+    Call background = Call.of("background()", () -> core.layers().machine().background(node),
+        listener -> listener.ifPresent(notifier::addReplaceable));
+    threads.loop().post(() -> calls.append(Call.marker(() -> calls.ask(background))));
     return node;
   }
 

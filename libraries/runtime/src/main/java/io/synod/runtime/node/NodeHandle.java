@@ -27,7 +27,9 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.NodeCore;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineBusyException;
+import io.synod.replication.machine.MachineCalls;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.StoredHeader;
 import io.synod.runtime.node.io.HiddenMethods;
@@ -301,7 +303,8 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
 
   /** Asks the state machine of this node. */
   CompletionStage<Optional<byte[]>> holdForBackup(StateMachine own, long backup, Duration time) {
-    return ask(query -> core.replication().calls().<Runnable>request("holdForBackup()", () -> {
+    MachineCalls calls = core.replication().calls();
+    return ask(query -> calls.ask(Call.<Runnable>of("holdForBackup()", () -> {
       Optional<byte[]> command =
           Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null");
       Optional<String> hidden = command.isPresent() ? Optional.empty() : new HiddenMethods(own)
@@ -309,8 +312,9 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
       return () -> hidden.ifPresentOrElse(why -> query.refuse(new IllegalStateException(
           "the backup could contain only a part of a transaction, because " + why)),
           () -> query.answer(command));
-    }, Runnable::run, thrown -> query.refuse(thrown instanceof MachineBusyException ? thrown
-        : new IllegalStateException(UserCode.threw("holdForBackup()", thrown), thrown))));
+    }, Runnable::run).until(calls.requestDeadline()).onFailure(
+        thrown -> query.refuse(thrown instanceof MachineBusyException ? thrown
+            : new IllegalStateException(UserCode.threw("holdForBackup()", thrown), thrown)))));
   }
 
   private void save(LoopQuery<InputStream> query, boolean forced) {

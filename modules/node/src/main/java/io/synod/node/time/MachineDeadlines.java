@@ -6,6 +6,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineRunner.Hook;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -91,13 +92,13 @@ final class MachineDeadlines {
     isAsking = true;
     long logMillis = deliveredMillis.getAsLong();
     StateMachine user = machine.applier().machine();
-    machine.calls().tryAfterLog("nextDeadlineMillis()",
+    machine.calls().append(Call.of("nextDeadlineMillis()",
         () -> user.nextDeadlineMillis(logMillis).orElse(NONE), answer -> {
           isAsking = false;
           failed = false;
           due = answer;
           answeredAfter = after;
-        }, this::failed);
+        }).onFailure(this::failed));
   }
 
   private void failed(Throwable thrown) {

@@ -10,6 +10,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineRunner.Hook;
 import java.util.Collection;
 import java.util.List;
@@ -134,18 +135,19 @@ public final class MachineNotes {
     StateMachine user = machine.applier().machine();
     asked = view;
     isAsking = true;
-    machine.calls().tryAfterLog("awaitsNotes()", () -> user.awaitsNotes(view),
-        answer -> awaitsNotes = answer, thrown -> {
+    machine.calls().append(Call.of("awaitsNotes()", () -> user.awaitsNotes(view),
+        answer -> awaitsNotes = answer).onFailure(thrown -> {
           if (awaitsNotes) {
             warn("awaitsNotes()", thrown);
           }
           awaitsNotes = false;
-        });
+        }));
     if (isPaused() && view.after().equals(machine.applied())) {
-      machine.calls().afterLog(() -> isAsking = false);
+      machine.calls().append(Call.marker(() -> isAsking = false));
     } else {
-      machine.calls().tryAfterLog(
-          "note()", () -> user.note(view).map(LogEntry::note), this::send, this::failed);
+      machine.calls().append(
+          Call.of("note()", () -> user.note(view).map(LogEntry::note), this::send)
+              .onFailure(this::failed));
     }
   }
 

@@ -132,7 +132,7 @@ public final class MachineSide {
   /** Skips that command when it is reached, which must be after {@link #handed}. */
   void skip(LogPosition position) {
     if (skipped.add(position)) {
-      calls.tryAfterLog("", () -> applier.skipped().add(position), any -> {}, none -> {});
+      calls.append(Call.of("", () -> applier.skipped().add(position), any -> {}));
     }
   }
 

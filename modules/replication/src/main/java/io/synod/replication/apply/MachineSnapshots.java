@@ -123,12 +123,12 @@ public final class MachineSnapshots {
   }
 
   public void release(SnapshotContent content) {
-    machine.calls().tryTo("release()", () -> {
+    machine.calls().ask(Call.of("release()", () -> {
       content.release();
       return content;
-    }, any -> {}, thrown -> context.log().warn("the node continues: "
+    }, any -> {}).onFailure(thrown -> context.log().warn("the node continues: "
         + UserCode.threw("release()", thrown)
-        + ". Correct the snapshot code of the state machine; it may keep memory", thrown));
+        + ". Correct the snapshot code of the state machine; it may keep memory", thrown)));
   }
 
   /**
@@ -156,13 +156,13 @@ public final class MachineSnapshots {
 
   private void restore(
       InstanceId last, Consumer<Snapshots.Reader> source, Consumer<Optional<Start>> then) {
-    machine.calls().askFirst("restore()", () -> {
+    machine.calls().ask(Call.of("restore()", () -> {
       List<Runnable> result = new ArrayList<>(List.of(() -> then.accept(Optional.empty())));
       if (machine.applier().applied().before(last) || last.equals(InstanceId.NONE)) {
         source.accept(content -> result.set(0, read(content, last, then)));
       }
       return result.get(0);
-    }, Runnable::run);
+    }, Runnable::run).beforeLog());
   }
 
   /** On the machine's thread. Returns what the loop must do. */

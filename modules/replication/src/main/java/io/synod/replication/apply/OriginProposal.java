@@ -5,6 +5,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Call;
 import java.util.Optional;
 
 /**
@@ -34,10 +35,10 @@ public final class OriginProposal {
   /** This node's log is applied. Asks ahead, because a new leader must not wait for the answer. */
   public void start() {
     if (isNeeded()) {
-      machine.calls().ask("describeOrigin()", machine.applier().origin()::own, answer -> {
+      machine.calls().ask(Call.of("describeOrigin()", machine.applier().origin()::own, answer -> {
         own = answer;
         proposal = Proposal.DUE;
-      });
+      }));
     }
   }
 

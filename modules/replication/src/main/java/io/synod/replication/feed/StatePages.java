@@ -14,6 +14,8 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.machine.Call;
+import io.synod.replication.machine.FunctionCall;
 import io.synod.replication.machine.MachineCalls;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -91,7 +93,7 @@ public final class StatePages {
   }
 
   /** The call takes its course also after the time-out, so that no page and no stream is lost. */
-  private <T> void call(String name, MachineCalls.Code<T> code, Function<T, LogOutcome> answer,
+  private <T> void call(String name, FunctionCall.Code<T> code, Function<T, LogOutcome> answer,
       Runnable afterFailure, LogReader then) {
     List<LogReader> waiting = new ArrayList<>(List.of(then));
     Consumer<LogOutcome> once = outcome -> {
@@ -102,14 +104,14 @@ public final class StatePages {
     Timers.Timer timeout = TimerKind.DEADLINE.after(context.timers(),
         context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT),
         () -> once.accept(new LogOutcome.Unavailable(calls.describeLag())));
-    calls.tryTo(name, code, result -> {
+    calls.ask(Call.of(name, code, result -> {
       timeout.cancel();
       once.accept(answer.apply(result));
-    }, thrown -> {
+    }).onFailure(thrown -> {
       timeout.cancel();
       afterFailure.run();
       once.accept(failed(name, thrown));
-    });
+    }));
   }
 
   private void open(String cluster, LogReader then) {
@@ -199,10 +201,10 @@ public final class StatePages {
 
   private void release(Open stream) {
     String name = "close() of the stream of openState()";
-    calls.tryTo(name, () -> {
+    calls.ask(Call.of(name, () -> {
       stream.content.close();
       return stream;
-    }, any -> {}, thrown ->
-        context.log().warn("the node continues: " + UserCode.threw(name, thrown), thrown));
+    }, any -> {}).onFailure(thrown ->
+        context.log().warn("the node continues: " + UserCode.threw(name, thrown), thrown)));
   }
 }

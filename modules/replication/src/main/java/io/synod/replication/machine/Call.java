@@ -1,12 +1,25 @@
 package io.synod.replication.machine;
 
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** One use of the state machine. All methods run on the loop, except {@link #run}. */
 public abstract class Call {
+  /** The one field that the machine's thread writes. */
+  long usedNanos;
   long queuedNanos;
-  long nanos;
+  boolean isOfLog;
   boolean isOverdue;
+
+  /** A call of {@code code} whose result {@code then} gets; {@code name} is the user's method. */
+  public static <T> FunctionCall<T> of(String name, FunctionCall.Code<T> code, Consumer<T> then) {
+    return new FunctionCall<>(name, code, then);
+  }
+
+  /** Runs {@code then} on the loop when the calls before it in its queue have ended. */
+  public static Call marker(Runnable then) {
+    return of("", () -> then, Runnable::run);
+  }
 
   /** The method of the user, for the status. Called while {@link #run} may be running. */
   protected abstract String name();
@@ -20,7 +33,7 @@ public abstract class Call {
   protected abstract void run();
 
   /** Takes the result of {@link #run}, which has needed that time. */
-  protected abstract void end(long usedNanos);
+  protected abstract void end(long nanos);
 
   /** The memory that the call holds while it waits. */
   protected int bytes() {
@@ -37,11 +50,20 @@ public abstract class Call {
     return true;
   }
 
-  /** When the caller stops waiting. */
+  /** For a query: whether the apply queue must wait for it. */
+  protected boolean precedesLog() {
+    return false;
+  }
+
+  /** For a query: when its caller stops waiting. */
   protected OptionalLong deadline() {
     return OptionalLong.empty();
   }
 
   /** Takes the place of {@link #end} after the deadline. The call may still run. */
   protected void overdue(String why) {}
+
+  final boolean isLate(long now) {
+    return !isOverdue && deadline().isPresent() && deadline().getAsLong() - now <= 0;
+  }
 }

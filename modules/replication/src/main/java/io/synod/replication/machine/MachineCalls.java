@@ -3,34 +3,28 @@ package io.synod.replication.machine;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Invariant;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import io.synod.replication.limits.ReplicationSettings;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
- * The calls that wait for the state machine, in two queues. Those of the <em>log</em> need the
- * state at their position. <em>Questions</em> take the state after any instance, and so do not wait
- * for a backlog. Each queue keeps its order. Loop thread only.
+ * The calls that wait for the state machine, in two queues. Those of the <em>apply queue</em> need
+ * the state at their position in the log. Those of the <em>query queue</em> take the state after
+ * any instance, and so do not wait for a backlog. Each queue keeps its order. Loop thread only.
  *
- * <p>The runner gets the calls in slices. While one runs, the machine's thread owns the state
- * machine, the {@code Applier} and the sessions; between two slices, the loop may read the latter.
+ * <p>The runner gets the calls one {@link Slice} at a time. A slice begins with the queries, unless
+ * these have used up the whole slice before it. So neither queue starves the other.
  */
 public final class MachineCalls {
-  /** Results wait for the end of their slice. */
-  private static final long SLICE_NANOS = Duration.ofMillis(2).toNanos();
-  private static final int SLICE_RESULT_BYTES = 64 << 10;
+  /** A slice takes up to so many calls of each queue. */
   private static final int SLICE_CALLS = 128;
   private static final long WATCH_NANOS = Durations.REPORT;
 
@@ -38,26 +32,33 @@ public final class MachineCalls {
   private final Timers timers;
   private final MachineRunner runner;
   private final long timeoutNanos;
-  private final ArrayDeque<Call> questions = new ArrayDeque<>(2);
+  private final ArrayDeque<Call> queries = new ArrayDeque<>(2);
   private final ArrayDeque<Call> log = new ArrayDeque<>(2);
   private final List<Runnable> betweenSlices = new ArrayList<>();
   private final BacklogAge age = new BacklogAge();
-  private final Slice slice = new Slice();
-  private Stage stage = Stage.IDLE;
+  private final MachineRunner.Work work = new Work();
+  private Stage stage = Stopped.IDLE;
   private boolean isStarting;
   private boolean isWatching;
-  /** The questions that no call of the log may overtake. */
-  private int preceding;
+  private boolean isLogStarved;
   private boolean isLogAwaited = true;
+  /** Whether the end of the present slice is worth waking the loop. */
+  private boolean isSliceAwaited;
+  /** The queries that {@link Call#precedesLog} and have not ended. */
+  private int precedingLog;
+  /** The sum of {@link Call#bytes} over the calls of the apply queue that have not ended. */
   private long logBytes;
   private long workedNanos;
+  /** Only the machine's thread writes it. Others read it for texts, so it may be stale. */
+  private Call running;
+  private final Consumer<Call> showRunning = call -> running = call;
 
-  /** Code of the user, for the machine's thread. */
-  public interface Code<T> {
-    T call() throws IOException;
-  }
+  private sealed interface Stage {}
 
-  private enum Stage { IDLE, REQUESTED, RUNNING }
+  /** No slice runs. One is requested from the runner unless both queues are empty. */
+  private enum Stopped implements Stage { IDLE, REQUESTED }
+
+  private record Running(Slice slice, long sinceNanos) implements Stage {}
 
   public MachineCalls(NodeContext context, MachineRunner runner) {
     this.clock = context.clock();
@@ -70,81 +71,32 @@ public final class MachineCalls {
     return runner.overrides(hook);
   }
 
-  /** Adds a question. */
+  /** Adds a call to the query queue. */
   public void ask(Call call) {
     call.queuedNanos = clock.nanos();
-    questions.add(call);
+    precedingLog += call.precedesLog() ? 1 : 0;
+    queries.add(call);
     start();
   }
 
-  /** Adds a question without a deadline. An exception of {@code code} stops the node. */
-  public <T> void ask(String name, Supplier<T> code, Consumer<T> then) {
-    ask(new Asked<>(name, code, then));
-  }
-
-  /** The same for one that prepares the state, so that the log must wait for it. */
-  public <T> void askFirst(String name, Supplier<T> code, Consumer<T> then) {
-    preceding++;
-    ask(name, code, result -> {
-      preceding--;
-      then.accept(result);
-    });
-  }
-
-  /** Adds a question for a caller, who gets an exception or the request time-out. */
-  public <T> void request(
-      String name, Code<T> code, Consumer<T> then, Consumer<Throwable> failed) {
-    OptionalLong deadline = OptionalLong.of(clock.nanos() + timeoutNanos);
-    ask(new Asked<Runnable>(name, () -> attempt(code, then, failed), Runnable::run) {
-      @Override
-      protected OptionalLong deadline() {
-        return deadline;
-      }
-
-      @Override
-      protected void overdue(String why) {
-        failed.accept(new MachineBusyException(name + " got no answer in time: " + why));
-      }
-    });
-  }
-
-  /** Adds a question without a deadline, whose exception the node outlasts. */
-  public <T> void tryTo(
-      String name, Code<T> code, Consumer<T> then, Consumer<Throwable> failed) {
-    ask(name, () -> attempt(code, then, failed), Runnable::run);
-  }
-
-  /** The same after all of the log that has been added. */
-  public <T> void tryAfterLog(
-      String name, Code<T> code, Consumer<T> then, Consumer<Throwable> failed) {
-    append(new Asked<Runnable>(name, () -> attempt(code, then, failed), Runnable::run));
-  }
-
-  private static <T> Runnable attempt(
-      Code<T> code, Consumer<T> then, Consumer<Throwable> failed) {
-    try {
-      T result = code.call();
-      return () -> then.accept(result);
-    } catch (Throwable e) { // user code may throw anything
-      return () -> failed.accept(e);
-    }
-  }
-
-  /** Adds a call to the log. */
+  /** Adds a call to the apply queue. It cannot have a deadline. */
   public void append(Call call) {
-    log.add(call);
+    Invariant.check(call.deadline().isEmpty(), "%s of the log has the deadline %s", call,
+        call.deadline());
+    call.isOfLog = true;
     logBytes += call.bytes();
+    log.add(call);
     start();
   }
 
-  /** Runs {@code then} when the log that has been added is applied. */
-  public void afterLog(Runnable then) {
-    append(new Asked<>("", () -> then, Runnable::run));
+  /** The deadline of a request that begins now. */
+  public long requestDeadline() {
+    return clock.nanos() + timeoutNanos;
   }
 
   /** Whether the loop may read what the machine's thread owns. */
   public boolean isBetweenSlices() {
-    return stage != Stage.RUNNING;
+    return stage instanceof Stopped;
   }
 
   /** Runs the task as soon as {@link #isBetweenSlices}. */
@@ -153,13 +105,13 @@ public final class MachineCalls {
       task.run();
     } else {
       betweenSlices.add(task);
-      slice.awaited();
+      isSliceAwaited = true;
     }
   }
 
   /** Whether no call runs or waits. */
   public boolean isIdle() {
-    return stage == Stage.IDLE;
+    return stage == Stopped.IDLE;
   }
 
   /** Blocks the loop for one slice. */
@@ -173,22 +125,20 @@ public final class MachineCalls {
    */
   public void logIsAwaited(boolean now) {
     isLogAwaited = now;
-    if (now) {
-      slice.awaited();
-    }
+    isSliceAwaited |= now;
   }
 
-  /** A loop, because a runner may end the work before it returns. */
+  /** Loops instead of recursing, because a runner may end a slice before it returns. */
   private void start() {
-    slice.awaited();
+    isSliceAwaited = true;
     if (isStarting) {
       return;
     }
     isStarting = true;
     try {
-      while (isIdle() && !(questions.isEmpty() && log.isEmpty())) {
-        stage = Stage.REQUESTED;
-        runner.start(slice);
+      while (isIdle() && isAnyQueued()) {
+        stage = Stopped.REQUESTED;
+        runner.start(work);
       }
     } finally {
       isStarting = false;
@@ -196,7 +146,11 @@ public final class MachineCalls {
     watch();
   }
 
-  /** With an exact timer, because a group that sleeps has no rounds. */
+  private boolean isAnyQueued() {
+    return !queries.isEmpty() || !log.isEmpty();
+  }
+
+  /** Uses an exact timer, because a quiescent group has no rounds. */
   private void watch() {
     if (!isWatching && !isIdle()) {
       isWatching = true;
@@ -205,6 +159,19 @@ public final class MachineCalls {
         expireDeadlines(clock.nanos());
         watch();
       });
+    }
+  }
+
+  private void expireDeadlines(long now) {
+    List<Call> late = new ArrayList<>();
+    if (stage instanceof Running present) {
+      present.slice().calls().stream().filter(call -> call.isLate(now)).forEach(late::add);
+    }
+    queries.removeIf(call -> call.isLate(now) && late.add(call));
+    String why = late.isEmpty() ? "" : describeLag();
+    for (Call call : late) {
+      call.isOverdue = true;
+      call.overdue(why);
     }
   }
 
@@ -224,21 +191,22 @@ public final class MachineCalls {
     return workedNanos;
   }
 
-  /** The memory of the log that waits. */
+  /** The memory of the apply queue. */
   public long logBytes() {
     return logBytes;
   }
 
-  /** For how long the oldest decision or question has waited; 0 if there is none. */
+  /** For how long the oldest decision or query has waited; 0 if there is none. */
   public long lagNanos() {
     long now = clock.nanos();
-    long oldest = Math.max(age.nanos(now), stage == Stage.RUNNING ? now - slice.beganNanos : 0);
-    return questions.isEmpty() ? oldest : Math.max(oldest, now - questions.peek().queuedNanos);
+    long oldest = Math.max(
+        age.nanos(now), stage instanceof Running present ? now - present.sinceNanos() : 0);
+    return queries.isEmpty() ? oldest : Math.max(oldest, now - queries.peek().queuedNanos);
   }
 
   /** The method of the user that runs now. Any thread. */
   public Optional<String> running() {
-    return Optional.ofNullable(slice.current).map(Call::name).filter(name -> !name.isEmpty());
+    return Optional.ofNullable(running).map(Call::name).filter(name -> !name.isEmpty());
   }
 
   /** Says that the state machine is the cause of a delay. */
@@ -247,174 +215,91 @@ public final class MachineCalls {
         + " ms behind" + running().map(name -> ", and is in " + name).orElse("");
   }
 
-  private void expireDeadlines(long now) {
-    List<Call> late = new ArrayList<>();
-    slice.calls.stream().filter(call -> isLate(call, now)).forEach(late::add);
-    questions.removeIf(call -> isLate(call, now) && late.add(call));
-    String why = late.isEmpty() ? "" : describeLag();
-    for (Call call : late) {
-      call.isOverdue = true;
-      call.overdue(why);
-    }
-  }
-
-  private static boolean isLate(Call call, long now) {
-    return !call.isOverdue && call.deadline().isPresent() && call.deadline().getAsLong() - now <= 0;
-  }
-
-  private final class Slice implements MachineRunner.Work {
-    private final List<Call> calls = new ArrayList<>();
-    /** The calls of the log are at these indexes, without the second. */
-    private int logFrom;
-    private int logTo;
-    /** The last slice has not reached the log. */
-    private boolean isLogFirst;
-    private long beganNanos;
-    private int done;
-    /** Other threads read it only for texts, so it may be stale. */
-    private Call current;
-    /** After {@link #begin}, both sides only set it. */
-    private boolean isAwaited;
-    private RuntimeException exception;
-    private Error error;
-
+  private final class Work implements MachineRunner.Work {
     @Override
-    public void begin() {
-      stage = Stage.RUNNING;
-      beganNanos = clock.nanos();
-      isAwaited = isLogAwaited;
-      isLogFirst &= preceding == 0;
-      if (!isLogFirst) {
-        take(questions);
+    public Slice begin() {
+      Invariant.check(stage == Stopped.REQUESTED, "a slice begins at %s with %s", stage, running);
+      isSliceAwaited = isLogAwaited;
+      List<Call> calls = new ArrayList<>(Math.min(queries.size() + log.size(), 2 * SLICE_CALLS));
+      if (isLogStarved && precedingLog == 0) {
+        take(log, calls);
+        take(queries, calls);
+      } else {
+        take(queries, calls);
+        if (precedingLog == 0 || queries.isEmpty()) {
+          take(log, calls);
+        }
       }
-      logFrom = calls.size();
-      if (preceding == 0 || questions.isEmpty()) {
-        take(log);
-      }
-      logTo = calls.size();
-      if (isLogFirst) {
-        take(questions);
-      }
-      if (!log.isEmpty() || !questions.isEmpty()) {
-        awaited();
-      }
+      isSliceAwaited |= isAnyQueued();
+      Slice slice = new Slice(calls, showRunning);
+      stage = new Running(slice, clock.nanos());
+      return slice;
     }
 
-    void awaited() {
-      isAwaited = true;
+    private void take(ArrayDeque<Call> queue, List<Call> into) {
+      for (int left = Math.min(queue.size(), SLICE_CALLS); left > 0; left--) {
+        Call call = queue.remove();
+        if (call.begin()) {
+          into.add(call);
+          isSliceAwaited |= call.isAwaited();
+        }
+      }
     }
 
     @Override
     public boolean isAwaited() {
-      return isAwaited;
-    }
-
-    private void take(ArrayDeque<Call> queue) {
-      for (int left = Math.min(queue.size(), SLICE_CALLS); left > 0; left--) {
-        Call call = queue.remove();
-        if (call.begin()) {
-          calls.add(call);
-          if (call.isAwaited()) {
-            awaited();
-          }
-        }
-      }
+      return isSliceAwaited;
     }
 
     @Override
-    public void run(LongSupplier nanos, BooleanSupplier isStopping) {
-      long began = nanos.getAsLong();
-      long last = began;
-      long bytes = 0;
-      try {
-        while (done < calls.size() && last - began < SLICE_NANOS && bytes < SLICE_RESULT_BYTES
-            && !isStopping.getAsBoolean()) {
-          Call call = calls.get(done);
-          current = call;
-          call.run();
-          call.nanos = nanos.getAsLong() - last;
-          last += call.nanos;
-          bytes += call.resultBytes();
-          done++;
-        }
-      } catch (RuntimeException e) {
-        exception = e;
-      } catch (Error e) {
-        error = e;
-      }
-      current = null;
-      if (done < calls.size()) {
-        awaited();
-      }
-    }
-
-    @Override
-    public void end() {
-      if (exception != null) {
-        throw exception;
-      } else if (error != null) {
+    public void end(Slice.Result result) {
+      Throwable failure = result.failure().orElse(null);
+      if (failure instanceof Error error) {
         throw error;
+      } else if (failure instanceof RuntimeException exception) {
+        throw exception;
       }
-      putBack();
-      for (int i = 0; i < done; i++) {
-        Call call = calls.get(i);
-        workedNanos += call.nanos;
-        logBytes -= isOfLog(i) ? call.bytes() : 0;
-        if (!call.isOverdue) {
-          call.end(call.nanos);
-        }
+      List<Call> calls = ((Running) stage).slice().calls();
+      isLogStarved = false;
+      for (int i = calls.size() - 1; i >= result.made(); i--) {
+        putBack(calls.get(i));
       }
-      calls.clear();
-      done = 0;
-      stage = Stage.REQUESTED; // the tasks may add calls
+      for (int i = 0; i < result.made(); i++) {
+        finish(calls.get(i));
+      }
+      stage = Stopped.REQUESTED; // the tasks may add calls, which must not start a slice yet
       for (int i = 0; i < betweenSlices.size(); i++) {
         betweenSlices.get(i).run();
       }
       betweenSlices.clear();
-      stage = Stage.IDLE;
+      checkCounters();
+      stage = Stopped.IDLE;
       start();
     }
 
-    private void putBack() {
-      isLogFirst = logFrom < logTo && done <= logFrom;
-      for (int i = calls.size() - 1; i >= done; i--) {
-        Call call = calls.remove(i);
-        if (!call.isOverdue) {
-          (isOfLog(i) ? log : questions).addFirst(call);
-        }
+    private void putBack(Call call) {
+      isLogStarved |= call.isOfLog;
+      if (!call.isOverdue) {
+        (call.isOfLog ? log : queries).addFirst(call);
       }
     }
 
-    private boolean isOfLog(int index) {
-      return index >= logFrom && index < logTo;
-    }
-  }
-
-  private static class Asked<T> extends Call {
-    private final String name;
-    private final Supplier<T> code;
-    private final Consumer<T> then;
-    private T result;
-
-    Asked(String name, Supplier<T> code, Consumer<T> then) {
-      this.name = name;
-      this.code = code;
-      this.then = then;
+    private void finish(Call call) {
+      workedNanos += call.usedNanos;
+      isLogStarved &= !call.isOfLog;
+      logBytes -= call.isOfLog ? call.bytes() : 0;
+      precedingLog -= call.precedesLog() ? 1 : 0;
+      if (!call.isOverdue) {
+        call.end(call.usedNanos);
+      }
     }
 
-    @Override
-    protected String name() {
-      return name;
-    }
-
-    @Override
-    protected void run() {
-      result = code.get();
-    }
-
-    @Override
-    protected void end(long usedNanos) {
-      then.accept(result);
+    private void checkCounters() {
+      if (logBytes < 0 || log.isEmpty() && logBytes > 0) {
+        throw Invariant.broken("%s calls in the apply queue have %s bytes", log.size(), logBytes);
+      } else if (precedingLog < 0 || precedingLog > queries.size()) {
+        throw Invariant.broken("%s of %s queries precede the log", precedingLog, queries.size());
+      }
     }
   }
 }

@@ -1,8 +1,6 @@
 package io.synod.replication.machine;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * Runs the code of the user away from the loop: on a thread for a node, in the pool for a host, and
@@ -13,33 +11,26 @@ public interface MachineRunner {
   MachineRunner AT_ONCE = new MachineRunner() {
     @Override
     public void start(Work work) {
-      work.begin();
-      work.run(() -> 0, () -> false);
-      work.end();
+      work.end(work.begin().run(() -> 0, () -> false));
     }
 
     @Override
     public void await() {}
   };
 
-  /** Some calls of the state machine. Each step sees all that the one before has written. */
+  /** The loop's part in one slice. Between the two steps, the runner calls {@link Slice#run}. */
   interface Work {
-    /** On the loop. */
-    void begin();
+    /** The machine's thread must see all that the loop has written before. */
+    Slice begin();
 
     /**
-     * On the machine's thread; does not throw.
-     *
-     * @param nanos a clock for that thread
-     * @param isStopping whether no further call should begin
+     * Whether {@link #end} is worth waking the loop; ask after each turn. A slice that is not
+     * complete always is.
      */
-    void run(LongSupplier nanos, BooleanSupplier isStopping);
-
-    /** Whether {@link #end} is worth waking the loop. Ask after each turn, and after the run. */
     boolean isAwaited();
 
-    /** On the loop. An exception stops the node. */
-    void end();
+    /** The loop must see all that the machine's thread has written. An exception stops the node. */
+    void end(Slice.Result result);
   }
 
   /** Methods that the node would call for each command, or for each instance. */

@@ -16,6 +16,7 @@ import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.ResultHashes;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.machine.Call;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public final class DivergenceChecks implements ReplicaComparison {
   public void start() {
     verdict.start();
     differences.start();
-    machine.calls().tryAfterLog("", () -> {
+    machine.calls().append(Call.of("", () -> {
       machine.applier().onVerify(this::onEntry);
       return this;
     }, any -> {
@@ -93,7 +94,7 @@ public final class DivergenceChecks implements ReplicaComparison {
       results.ifPresent(ResultComparison::start);
       schedule.start();
       checkRepair();
-    }, none -> {});
+    }));
   }
 
   /** On the machine's thread. */

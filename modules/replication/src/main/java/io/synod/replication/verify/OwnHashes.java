@@ -10,6 +10,7 @@ import io.synod.api.replication.LogicalState;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.machine.Call;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -73,11 +74,11 @@ final class OwnHashes {
       wasOffered |= answer;
       then.accept(wasOffered);
     };
-    machine.calls().tryTo("logicalState()", () -> {
+    machine.calls().ask(Call.of("logicalState()", () -> {
       Optional<LogicalState> state = view();
       state.ifPresent(view -> view.content().release());
       return state.isPresent();
-    }, answered, thrown -> answered.accept(true)); // the comparison reports the failure
+    }, answered).onFailure(thrown -> answered.accept(true))); // the comparison reports the failure
   }
 
   private Optional<LogicalState> view() {
@@ -145,10 +146,10 @@ final class OwnHashes {
     running--;
     keep(result);
     String name = "release() of the logical state";
-    machine.calls().tryTo(name, () -> {
+    machine.calls().ask(Call.of(name, () -> {
       state.content().release();
       return state;
-    }, any -> {}, thrown -> context.log().warn(UserCode.threw(name, thrown)));
+    }, any -> {}).onFailure(thrown -> context.log().warn(UserCode.threw(name, thrown))));
   }
 
   private void keep(StateHash hash) {

@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.Invariant;
 import io.synod.api.plugin.Settings;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.LayerHarness;
@@ -19,10 +20,10 @@ class MachineCallsTest {
   private final List<String> ended = new ArrayList<>();
 
   private void append(String name, long millis) {
-    calls.tryAfterLog(name, () -> {
+    calls.append(Call.of(name, () -> {
       harness.advance(millis);
       return name;
-    }, ended::add, failure -> ended.add(failure.toString()));
+    }, ended::add));
   }
 
   private void runAll() {
@@ -34,7 +35,7 @@ class MachineCallsTest {
   @Test
   void aQuestionDoesNotWaitForTheBacklog() {
     List.of("1", "2", "3").forEach(name -> append(name, 10));
-    calls.ask("query()", () -> "answer", ended::add);
+    calls.ask(Call.of("query()", () -> "answer", ended::add));
 
     runAll();
 
@@ -46,10 +47,10 @@ class MachineCallsTest {
     append("1", 10);
     append("2", 10);
     for (int i = 0; i < 3; i++) {
-      calls.ask("query()", () -> {
+      calls.ask(Call.of("query()", () -> {
         harness.advance(10);
         return "answer";
-      }, ended::add);
+      }, ended::add));
     }
 
     runAll();
@@ -60,11 +61,11 @@ class MachineCallsTest {
   @Test
   void theLogDoesNotOvertakeARestore() {
     append("running", 0);
-    calls.askFirst("open()", () -> {
+    calls.ask(Call.of("open()", () -> {
       harness.advance(10);
       return "opened";
-    }, ended::add);
-    calls.askFirst("restore()", () -> "restored", ended::add);
+    }, ended::add).beforeLog());
+    calls.ask(Call.of("restore()", () -> "restored", ended::add).beforeLog());
     append("1", 0);
 
     runAll();
@@ -74,7 +75,8 @@ class MachineCallsTest {
 
   @Test
   void aRequestTimesOutOnceWhileTheMachineHangs() {
-    calls.request("query()", () -> "answer", ended::add, late -> ended.add(late.getMessage()));
+    calls.ask(Call.of("query()", () -> "answer", ended::add).until(calls.requestDeadline())
+        .onFailure(late -> ended.add(late.getMessage())));
     harness.advance(Settings.DEFAULTS.get(ReplicationSettings.REQUEST_TIMEOUT).toMillis() * 2);
 
     runAll();
@@ -86,13 +88,41 @@ class MachineCallsTest {
   void noResultLeavesASliceThatHasFailed() {
     append("1", 0);
     append("2", 0);
-    calls.ask("apply()", () -> {
+    calls.ask(Call.of("apply()", () -> {
       throw new IllegalStateException("broken");
-    }, any -> ended.add("3"));
+    }, any -> ended.add("3")));
     runner.await();
 
     assertThatThrownBy(runner::await).hasMessage("broken");
     assertThat(ended).containsExactly("1");
+  }
+
+  @Test
+  void aCallWhoseSizeChangesWhileItWaitsBreaksAnInvariant() {
+    calls.append(new Call() {
+      private int bytes = 100;
+
+      @Override
+      protected String name() {
+        return "apply()";
+      }
+
+      @Override
+      protected int bytes() {
+        return bytes;
+      }
+
+      @Override
+      protected void run() {
+        bytes = 60;
+      }
+
+      @Override
+      protected void end(long usedNanos) {}
+    });
+
+    assertThatThrownBy(runner::await).isInstanceOf(Invariant.Broken.class)
+        .hasMessage("0 calls in the apply queue have 40 bytes");
   }
 
   @Test

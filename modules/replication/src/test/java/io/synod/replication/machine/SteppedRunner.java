@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 public final class SteppedRunner implements MachineRunner {
   private final LongSupplier clock;
   private Work work;
+  private Slice slice;
 
   public SteppedRunner(LongSupplier clock) {
     this.clock = clock;
@@ -14,7 +15,7 @@ public final class SteppedRunner implements MachineRunner {
   @Override
   public void start(Work next) {
     work = next;
-    work.begin();
+    slice = work.begin();
   }
 
   boolean isAwaited() {
@@ -24,8 +25,6 @@ public final class SteppedRunner implements MachineRunner {
   /** Runs one slice. */
   @Override
   public void await() {
-    Work running = work;
-    running.run(clock, () -> false);
-    running.end();
+    work.end(slice.run(clock, () -> false));
   }
 }

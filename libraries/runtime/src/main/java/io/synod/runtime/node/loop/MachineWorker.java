@@ -3,6 +3,7 @@ package io.synod.runtime.node.loop;
 import io.synod.callbacks.Watchdog;
 import io.synod.replication.machine.MachineRunner;
 import io.synod.replication.machine.MachineRunner.Hook;
+import io.synod.replication.machine.Slice;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import java.lang.invoke.VarHandle;
@@ -79,8 +80,9 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
       Run run = new Run(requested);
       running = run;
       requested = null;
-      run.work.begin();
-      through.execute(() -> threads.execute(run::onMachine));
+      Slice slice = run.work.begin();
+      run.noteIfAwaited();
+      through.execute(() -> threads.execute(() -> run.onMachine(slice)));
     } else if (running != null) {
       running.noteIfAwaited();
     }
@@ -178,15 +180,17 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private final class Run implements LoopTask {
     private final MachineRunner.Work work;
     private final CompletableFuture<Void> returned = new CompletableFuture<>();
+    /** Only the loop writes it. */
     private volatile boolean isAwaited;
+    /** Only the machine's thread writes it, before the loop gets this task. */
+    private Slice.Result result;
 
     Run(MachineRunner.Work work) {
       this.work = work;
     }
 
-    void onMachine() {
-      as(() -> work.run(System::nanoTime, loop::isStopping));
-      noteIfAwaited();
+    void onMachine(Slice slice) {
+      as(() -> result = slice.run(System::nanoTime, loop::isStopping));
       returned.complete(null);
       loop.post(this);
     }
@@ -201,14 +205,14 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
     @Override
     public boolean isUrgent() {
       VarHandle.fullFence();
-      return isAwaited;
+      return isAwaited || !result.isComplete();
     }
 
     @Override
     public void run() {
       if (running == this) { // not if the loop has waited for it
         running = null;
-        work.end();
+        work.end(result);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.synod.api.effect.Snapshots;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,11 +44,11 @@ public final class MachineExtras {
     }
     wasAsked = true;
     askedAfter = snapshots.newest();
-    calls.tryTo("extras()", () -> {
+    calls.ask(Call.of("extras()", () -> {
       StateMachine.Extras extras = machine.extras();
       return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit(),
           extras.codeVersion());
-    }, this::take, thrown -> take(new Answers(0, false, "")));
+    }, this::take).onFailure(thrown -> take(new Answers(0, false, ""))));
   }
 
   private void take(Answers answers) {

@@ -5,13 +5,17 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.synod.callbacks.Watchdog;
 import io.synod.replication.machine.MachineRunner;
+import io.synod.replication.machine.Slice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,9 +23,17 @@ class MachineWorkerTest {
   private final Watchdog watchdog = new Watchdog("watchdog");
   private final List<Runnable> outlet = new ArrayList<>();
   private final MachineRunner.Work work = mock(MachineRunner.Work.class);
+  private final Slice slice = mock(Slice.class);
+  private final Slice.Result result = new Slice.Result(1, true, Optional.empty());
   private final MachineWorker worker = new MachineWorker("n1",
       new EventLoop("loop", new LoopTimers(new SystemClock()), 0), Runnable::run, outlet::add,
       watchdog, Set.of(), () -> "");
+
+  @BeforeEach
+  void prepareOneSlice() {
+    when(work.begin()).thenReturn(slice);
+    when(slice.run(any(), any())).thenReturn(result);
+  }
 
   @AfterEach
   void close() {
@@ -32,10 +44,10 @@ class MachineWorkerTest {
   void theWorkOfATurnLeavesThroughTheOutlet() {
     worker.start(work);
     worker.endOfTurn();
-    verify(work, never()).run(any(), any());
+    verify(slice, never()).run(any(), any());
 
     outlet.forEach(Runnable::run);
-    verify(work).run(any(), any());
+    verify(slice).run(any(), any());
   }
 
   @Test
@@ -44,7 +56,7 @@ class MachineWorkerTest {
     worker.start(work);
     worker.await();
 
-    verify(work).end();
+    verify(work).end(result);
     assertThat(outlet).isEmpty();
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.node;
 
 import io.synod.replication.machine.MachineRunner;
+import io.synod.replication.machine.Slice;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
@@ -102,9 +103,8 @@ public final class MachineSpeed {
 
     private void run(Work work) {
       used = -1;
-      work.begin();
-      work.run(this::afterCall, () -> false);
-      Runnable end = step(() -> work.end());
+      Slice.Result result = work.begin().run(this::afterCall, () -> false);
+      Runnable end = step(() -> work.end(result));
       simulator.after(used + random.nextLong(WAKING), () -> {
         held.add(end);
         release();
