@@ -114,7 +114,7 @@ public final class NodeCore implements MessageHandler {
         layers, election, replication.formats(), store, detector, around.settings());
     health = new StatusParts(layers, replica, replication.checks(), store, peers, settings,
         around.passives(), around.inHost().isPresent());
-    leadership = new Leadership(layers, plugins, peers, health.members(),
+    leadership = new Leadership(layers, plugins, peers, health.members(), replica.reports(),
         () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
     members = new MemberChanges(layers, replication, peers, store, settings, health, events,
         new NodeServices(health.members(), leadership, replication.checks(),

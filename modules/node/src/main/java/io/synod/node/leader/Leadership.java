@@ -15,6 +15,7 @@ import io.synod.peers.fitness.Unfit;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.replication.machine.MachineReports;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -61,6 +62,8 @@ public final class Leadership implements Handover {
   private final WeakLeaderElection election;
   private final ActiveConfiguration eras;
   private final MemberFacts.Source members;
+  private final MachineReports machines;
+  private final LagPatience patience;
   private final BooleanSupplier storeVotes;
   private final PreferredLeader preferred;
   private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
@@ -79,12 +82,15 @@ public final class Leadership implements Handover {
    * @param busy whether a change of the leader would disturb work that is under way
    */
   public Leadership(ProtocolStack layers, PluginHost plugins, Peers peers,
-      MemberFacts.Source members, BooleanSupplier storeVotes, BooleanSupplier busy) {
+      MemberFacts.Source members, MachineReports machines, BooleanSupplier storeVotes,
+      BooleanSupplier busy) {
     this.context = layers.context();
     this.configurations = layers.configurations();
     this.election = layers.election();
     this.eras = peers.eras();
     this.members = members;
+    this.machines = machines;
+    this.patience = new LagPatience(context.clock().nanos());
     this.storeVotes = storeVotes;
     this.preferred = new PreferredLeader(layers, plugins, peers.detector(),
         new PreferredLeader.Conditions(this::couldTakeOver, this::probation, busy),
@@ -121,6 +127,8 @@ public final class Leadership implements Handover {
 
   /** Called every second. A node that is only elected acts too: it may never end phase 1. */
   public void check() {
+    patience.observe(context.clock().nanos(),
+        term.map(Term::leader).filter(machines::lagsNotably).isPresent());
     if (!leads()) {
       return;
     }
@@ -130,15 +138,16 @@ public final class Leadership implements Handover {
 
   /** If the others are no better, a new leader would help nobody. */
   private void leaveIfUnfit() {
-    Optional<Unfit> own = unfit(context.self()).filter(reason -> !reason.soonPasses());
+    Optional<Unfit> own = unfit(context.self()).filter(reason -> !reason.soonPasses())
+        .filter(reason -> reason != Unfit.MACHINE_LAGS || machines.lagNanos() >= patience.nanos());
     own.ifPresent(reason -> toOneOf(active().ids().stream()
         .filter(id -> active().mayLead(id) && Fitness.forQuorum(members.factsOf(id)).isEmpty())
-        .filter(id -> MILDEST_FIRST.compare(unfit(id), own) < 0 && isRested(id)).toList(),
+        .filter(id -> MILDEST_FIRST.compare(unfit(id), own) < 0 && mayAsk(id)).toList(),
         "this node " + reason.text()));
   }
 
   private void yieldTo(NodeId better) {
-    if (isRested(better)) {
+    if (mayAsk(better)) {
       toOneOf(List.of(better), "it is preferred, and is healthy and has caught up");
     }
   }
@@ -166,7 +175,7 @@ public final class Leadership implements Handover {
     Set<NodeId> candidates = election.candidates();
     return Comparator.comparing((NodeId id) -> !candidates.contains(id))
         .thenComparing(this::unfit, MILDEST_FIRST)
-        .thenComparing(id -> !isRested(id))
+        .thenComparing(id -> !mayAsk(id))
         .thenComparingInt(preferred.preference()::rank)
         .thenComparing(eras::decided, Comparator.reverseOrder())
         .thenComparing(Comparator.naturalOrder());
@@ -180,8 +189,11 @@ public final class Leadership implements Handover {
     return Fitness.toLead(members.factsOf(id));
   }
 
-  /** The pause has a limit: writes may wait for this transfer, and a group would quiesce in it. */
-  private boolean isRested(NodeId id) {
+  /**
+   * Whether the back-off for that member has expired. It has a limit, because writes may wait for
+   * the transfer, and a group would quiesce meanwhile.
+   */
+  private boolean mayAsk(NodeId id) {
     return !askedAt.containsKey(id) || context.clock().nanos() - askedAt.get(id)
         >= Math.min(probation(id).nanos(), Durations.PATIENCE);
   }
@@ -200,6 +212,9 @@ public final class Leadership implements Handover {
     long now = context.clock().nanos();
     term.filter(last -> last.wasAsked() || preferred.preference().prefers(last.leader(), leader))
         .ifPresent(last -> probation(last.leader()).lost(now - last.since()));
+    term.filter(last -> machines.lagsNotably(last.leader()) && !machines.lagsNotably(leader))
+        .ifPresent(last -> patience.handedOver(now - last.since()));
+    patience.termBegins(now);
     term = Optional.of(new Term(leader, now, asked.equals(Optional.of(leader))));
     asked = Optional.empty();
     probations.keySet().retainAll(active().ids());

@@ -95,6 +95,16 @@ public final class MachineReports {
         ? calls.lagNanos() >= LAG_NANOS : says(replica, MachineReport::lags);
   }
 
+  /** The same with the threshold of the reports, so that all replicas get the same answer. */
+  public boolean lagsNotably(NodeId replica) {
+    return replica.equals(context.self()) ? lagNanos() >= NOTABLE_NANOS : lags(replica);
+  }
+
+  /** The lag of this replica. */
+  public long lagNanos() {
+    return calls.lagNanos();
+  }
+
   public boolean isPeerTakingSnapshot() {
     return heard.keySet().stream().anyMatch(peer -> says(peer, MachineReport::takesSnapshot));
   }
