@@ -19,6 +19,11 @@ public interface Formats {
    */
   boolean peerReads(NodeId peer, Feature feature);
 
+  /** Whether that peer has said that it lacks the feature. Asks it as {@link #peerReads} does. */
+  default boolean peerLacks(NodeId peer, Feature feature) {
+    return !peerReads(peer, feature);
+  }
+
   /** For code that runs without a log, such as atomic registers or a single layer. */
   static Formats ofPeers(BiPredicate<NodeId, Feature> reads) {
     return new Formats() {

@@ -114,6 +114,14 @@ public sealed interface ReplicationMessage extends Message {
    */
   record MachineReport(boolean lags, boolean takesSnapshot) implements ReplicationMessage {}
 
+  /**
+   * How far the sender's state machine is. Sent with each {@link MachineReport} of a lag, and to a
+   * node that asks for the progress.
+   *
+   * @param lagNanos for how long its oldest decision or query has waited
+   */
+  record MachineProgress(InstanceId applied, long lagNanos) implements ReplicationMessage {}
+
   /** An operator asks the leader to raise the log to this level. */
   record RaiseLevel(int level) implements ReplicationMessage {}
 

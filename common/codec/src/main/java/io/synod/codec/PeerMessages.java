@@ -21,6 +21,7 @@ import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.message.ReplicationMessage.MachineProgress;
 import io.synod.api.message.ReplicationMessage.MachineReport;
 import io.synod.api.message.ReplicationMessage.RaiseLevel;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
@@ -75,6 +76,7 @@ final class PeerMessages {
     broadcast(registry);
     snapshots(registry);
     replication(registry);
+    machines(registry);
     stateHashes(registry);
     resultHashes(registry);
     admission(registry);
@@ -231,12 +233,6 @@ final class PeerMessages {
           out.writeBoolean(m.asks());
         },
         in -> new AllowedLevel(in.count(), in.flag()));
-    registry.add(WireIds.MACHINE_REPORT, MachineReport.class,
-        (out, m) -> {
-          out.writeBoolean(m.lags());
-          out.writeBoolean(m.takesSnapshot());
-        },
-        in -> new MachineReport(in.flag(), in.flag()));
     registry.add(WireIds.RAISE_LEVEL, RaiseLevel.class,
         (out, m) -> out.count(m.level()), in -> new RaiseLevel(in.count()));
     registry.add(WireIds.SKIP, Skip.class,
@@ -267,6 +263,21 @@ final class PeerMessages {
           out.any(m.shownMillis());
         },
         in -> new TimeReply(in.any(), in.any(), in.any(), in.any(), in.any()));
+  }
+
+  private static void machines(TypeRegistry registry) {
+    registry.add(WireIds.MACHINE_REPORT, MachineReport.class,
+        (out, m) -> {
+          out.writeBoolean(m.lags());
+          out.writeBoolean(m.takesSnapshot());
+        },
+        in -> new MachineReport(in.flag(), in.flag()));
+    registry.add(WireIds.MACHINE_PROGRESS, MachineProgress.class,
+        (out, m) -> {
+          out.instance(m.applied());
+          out.any(m.lagNanos());
+        },
+        in -> new MachineProgress(in.instance(), in.any()));
   }
 
   private static void resultHashes(TypeRegistry registry) {

@@ -27,7 +27,7 @@ final class WireIds {
   static final int LEASE_GRANTED = 35;
   static final int LEASE_RELEASED = 36;
 
-  // Broadcast: 40 to 52.
+  // Broadcast: 40 to 50.
   static final int DECIDED = 40;
   static final int NODE_PROGRESS = 41;
   static final int FETCH_DECISIONS = 42;
@@ -45,7 +45,8 @@ final class WireIds {
   static final int RAISE_LEVEL = 54;
   static final int LOG_FORMAT = 55;
 
-  // The replicated state machine: 52, and 56 to 63.
+  // The replicated state machine: 51, 52, and 56 to 63.
+  static final int MACHINE_PROGRESS = 51;
   static final int MACHINE_REPORT = 52;
   static final int FORWARD = 56;
   static final int FORWARD_REFUSED = 57;

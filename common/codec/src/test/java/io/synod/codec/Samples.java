@@ -170,6 +170,7 @@ final class Samples {
     return List.of(
         new Labeled(new ClusterId(-3), new AnnounceStore(STORE)),
         new ReplicationMessage.MachineReport(true, false),
+        new ReplicationMessage.MachineProgress(InstanceId.of(9), 2_500_000_000L),
         new ReplicationMessage.FetchFeed(InstanceId.NONE, InstanceId.of(9), true),
         new ReplicationMessage.FeedPart(InstanceId.of(3), List.of(new byte[] {1, 2})),
         new StoreCheckMessage.AnnounceCluster(new ClusterId(-3), STORE, Incarnation.PRESENT),

@@ -88,7 +88,8 @@ final class RollingUpgrade implements AutoCloseable {
     awaitLevel(level);
     String status = ThisJvm.synod("status", "--server", cluster.admin(0)).out();
     if (level < Feature.HIGHEST_LEVEL) {
-      assertThat(status).contains("not final").contains(Feature.waitingAt(level));
+      assertThat(status).contains("not final");
+      Feature.waitingAt(level).forEach(feature -> assertThat(status).contains(feature));
     } else {
       assertThat(status).doesNotContain("not final");
     }

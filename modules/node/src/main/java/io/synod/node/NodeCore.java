@@ -502,6 +502,11 @@ public final class NodeCore implements MessageHandler {
     }
 
     @Override
+    public boolean peerLacks(NodeId peer, Feature feature) {
+      return replication.formats().peerLacks(peer, feature);
+    }
+
+    @Override
     public Map<NodeId, Incarnation> seenStores() {
       return store.seenStores();
     }

@@ -9,6 +9,7 @@ import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.BroadcastMessage.SnapshotOffer;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage;
@@ -166,6 +167,8 @@ public final class Replication {
       replica.tellSkipped(from, m.decided().next());
     } else if (message instanceof SnapshotOffer) {
       feedCopy.offeredBy(from);
+    } else if (message instanceof ConfigurationActive) { // it also asks for the progress
+      replica.reports().tellProgress(from);
     }
   }
 

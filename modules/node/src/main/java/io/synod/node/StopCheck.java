@@ -9,6 +9,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.Peers;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.peers.fitness.Unfit;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
@@ -22,12 +23,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Finds out whether the service would go on without one member. Only members that answer after the
- * question count, because a script may have stopped one a moment ago, and an idle auxiliary is
- * otherwise taken on trust. For one question; loop thread only.
+ * Finds out whether the service would go on without one member: the others need a quorum, and a
+ * replica that can serve. Only members that answer after the question count, because a script may
+ * have stopped one a moment ago, and an idle auxiliary is otherwise taken on trust. For one
+ * question; loop thread only.
  */
 final class StopCheck {
   private static final long GIVE_UP_NANOS = MemberStatus.SILENT.toNanos();
@@ -64,22 +65,30 @@ final class StopCheck {
     Map<NodeId, Unfit> unfit = new TreeMap<>();
     // A member that is still to catch up would hold up the first commands.
     tolerance.members().stream().filter(id -> !id.equals(leaving)).forEach(
-        id -> Fitness.toVote(facts.factsSince(id, context.clock().nanos() - begin))
-            .ifPresent(reason -> unfit.put(id, reason)));
+        id -> Fitness.toVote(factsOf(id)).ifPresent(reason -> unfit.put(id, reason)));
     Set<NodeId> failed = new TreeSet<>(unfit.keySet());
     failed.add(leaving);
-    if (tolerance.survives(failed)) {
+    ServingReplicas serving = ServingReplicas.of(active, this::factsOf);
+    boolean isServed = serving.fit().stream().anyMatch(id -> !id.equals(leaving));
+    if (!isServed) {
+      serving.unfit().forEach(unfit::putIfAbsent);
+      unfit.remove(leaving);
+    }
+    if (isServed && tolerance.survives(failed)) {
       checkMaster(active, failed);
     } else if (!tolerance.survives(Collections.singleton(leaving))) {
       then.accept(Optional.of(whyIndispensable(active)));
     } else if (context.clock().nanos() - begin >= GIVE_UP_NANOS) {
-      then.accept(Optional.of("the others cannot go on without it, because " + unfit.entrySet()
-          .stream().map(each -> each.getKey() + " " + each.getValue().text())
-          .collect(Collectors.joining(", and ")) + ". Wait for them, or repair them first"));
+      then.accept(Optional.of("the others cannot go on without it, because "
+          + Unfit.describe(unfit) + ". Wait for them, or repair them first"));
     } else {
       unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
       TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
     }
+  }
+
+  private MemberFacts factsOf(NodeId id) {
+    return facts.factsSince(id, context.clock().nanos() - begin);
   }
 
   /** Why this node cannot tell. */

@@ -13,6 +13,7 @@ import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
+import io.synod.api.message.ReplicationMessage.MachineProgress;
 import io.synod.api.message.ReplicationMessage.MachineReport;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
@@ -144,7 +145,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.callers = new WaitingCallers(openings, own, clients, progress);
     this.machine = new MachineSide(settings, calls, user, sessions.table(), callers,
         new MachineSide.Outside(node::isDiskFull, node::logMemory));
-    this.reports = new MachineReports(context, calls, formats, members);
+    this.reports = new MachineReports(context, calls, machine::applied, formats, members);
     this.origin = new OriginProposal(context, broadcast, machine);
     this.keepAlive = new KeepAlive(machine, forwarder, node::nowMillis);
     this.limits = new LimitsUpdate(context, broadcast, machine, forwarder, node::refusal);
@@ -365,6 +366,8 @@ public final class Replica implements ReplicatedStateMachine {
       skips.onMessage(from, m);
     } else if (message instanceof MachineReport m) {
       reports.onReport(from, m);
+    } else if (message instanceof MachineProgress m) {
+      reports.onProgress(from, m);
     } else if (message instanceof ReadIndexReply m) {
       readService.onReply(m);
     } else {

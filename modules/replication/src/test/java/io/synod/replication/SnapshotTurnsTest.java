@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Formats;
 import io.synod.api.message.ReplicationMessage.MachineReport;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
@@ -24,7 +25,7 @@ class SnapshotTurnsTest {
   private final LayerHarness harness = new LayerHarness();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final MachineReports reports = new MachineReports(context, Machines.calls(context),
-      Formats.ofPeers((peer, feature) -> !peer.equals(N3)), () -> ALL);
+      () -> InstanceId.NONE, Formats.ofPeers((peer, feature) -> !peer.equals(N3)), () -> ALL);
 
   private SnapshotTurns ledBy(NodeId leader) {
     return new SnapshotTurns(context, reports, () -> ALL, () -> Optional.of(leader));

@@ -9,10 +9,12 @@ import io.synod.api.model.Role;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.fitness.ReplicaComparison;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.peers.fitness.Unfit;
 import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -131,6 +133,7 @@ final class JoiningMembers {
   /** Called regularly: asks the members that are behind for their progress. */
   void tick() {
     late().forEach(this::ask);
+    awaitedReplicas().keySet().forEach(tracker::ask);
     // A new auxiliary reports only on request.
     wanted.auxiliaries().stream().filter(id -> isNew(id) && !tracker.detector().isFresh(id))
         .forEach(this::ask);
@@ -155,6 +158,27 @@ final class JoiningMembers {
     return !matters(member) || !isNew(member.id()) ? Optional.empty()
         : Fitness.toVote(
             facts.factsSince(member.id(), sinceNanos.getAsLong()).given(member.role()));
+  }
+
+  /**
+   * A change that takes a serving replica away needs another one that stays. Without one, the
+   * newcomers take over all clients, so each must be able to serve. Returns those that cannot yet.
+   */
+  private Map<NodeId, Unfit> awaitedReplicas() {
+    if (!kind.asksMembers() || !ServingReplicas.of(active, facts::factsOf).losesOneIn(wanted)) {
+      return Map.of();
+    }
+    ServingReplicas next =
+        ServingReplicas.of(wanted, id -> facts.factsSince(id, sinceNanos.getAsLong()));
+    boolean isServed = !next.fit().stream().allMatch(this::isNew)
+        || !next.fit().isEmpty() && next.unfit().keySet().stream().noneMatch(this::isNew);
+    return isServed ? Map.of() : next.unfit();
+  }
+
+  /** Why the new members could decide commands, but not answer them. */
+  Optional<String> withoutService() {
+    return Optional.of(awaitedReplicas()).filter(awaited -> !awaited.isEmpty()).map(awaited ->
+        "waiting for the replicas that are to take over: " + Unfit.describe(awaited));
   }
 
   /** Why the differences between replicas forbid the change, once they are compared. */

@@ -5,6 +5,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.peers.fitness.Unfit;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,11 @@ public record PlanInput(
   /** Empty for a node that is neither a member nor a candidate. */
   public Optional<MemberFacts> member(NodeId id) {
     return Optional.ofNullable(members.get(id));
+  }
+
+  /** Which of the present replicas can serve now. */
+  public ServingReplicas serving() {
+    return ServingReplicas.of(status.configuration(), members::get);
   }
 
   /** Why that node does not count for a quorum now. */

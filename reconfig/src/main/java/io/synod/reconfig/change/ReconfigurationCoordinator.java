@@ -465,6 +465,7 @@ public final class ReconfigurationCoordinator {
         .map(any -> rules().obstacle(change.joiningMembers.wanted(), this::answers)
             .orElse("waiting for the members to answer"))
         .or(() -> missingFounders(change.joiningMembers.resolved()))
+        .or(change.joiningMembers::withoutService)
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
   }
 

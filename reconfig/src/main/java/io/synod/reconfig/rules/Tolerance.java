@@ -157,8 +157,20 @@ public final class Tolerance {
 
   /** What may still fail while only the {@code available} members answer and have their votes. */
   public ChangePlan.FaultTolerance with(Predicate<NodeId> available, List<NodeId> confirming) {
+    return with(available, List.of(), confirming);
+  }
+
+  /**
+   * The same while the state machines of some replicas are {@code behind}. The loss of the others
+   * then stops the service. If all are, the cluster is only slow.
+   */
+  public ChangePlan.FaultTolerance with(
+      Predicate<NodeId> available, List<NodeId> behind, List<NodeId> confirming) {
     List<NodeId> silent = members().stream().filter(available.negate()).sorted().toList();
     List<NodeId> loss = smallestLoss(new TreeSet<>(silent));
+    List<NodeId> serving = members().stream().filter(configuration::mayLead).filter(available)
+        .filter(id -> !behind.contains(id)).sorted().toList();
+    loss = serving.isEmpty() || loss.size() <= serving.size() ? loss : serving;
     return new ChangePlan.FaultTolerance(configuration, loss.size() - 1, silent, loss, confirming);
   }
 }

@@ -33,7 +33,8 @@ public final class UpgradeText {
       out.println("The upgrade is not final: you can roll back to a release of level "
           + status.path("level").asInt() + ".");
       out.println("'synod upgrade finalize' ends that. It raises the level to "
-          + status.path("highestLevel").asInt() + ", which switches on:");
+          + status.path("highestLevel").asInt()
+          + (status.path("waitingFeatures").isEmpty() ? "." : ", which switches on:"));
       status.path("waitingFeatures").forEach(feature -> out.println("- " + feature.asText()));
       out.println();
     }

@@ -27,6 +27,7 @@ import io.synod.node.store.StoreChecks;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.LogHistory;
 import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.reconfig.change.ActiveConfiguration;
@@ -103,28 +104,39 @@ public final class MemberView implements MemberFacts.Source {
 
   @Override
   public MemberFacts factsOf(NodeId id) {
-    return facts(id, detector.isAlive(id) || isInReserve(id), Long.MAX_VALUE);
+    return facts(id, detector.isAlive(id) || isInReserve(id), Long.MAX_VALUE, machines.factOf(id));
   }
 
   @Override
   public MemberFacts factsSince(NodeId id, long nanosAgo) {
-    return facts(id, detector.isAlive(id) && detector.hasReportedSince(id, nanosAgo), nanosAgo);
+    return facts(id, detector.isAlive(id) && detector.hasReportedSince(id, nanosAgo), nanosAgo,
+        eras.isPassive(id) ? MemberFacts.Machine.UNKNOWN
+            : machines.factSince(id, nanosAgo, this::decidedAgo));
   }
 
-  private MemberFacts facts(NodeId id, boolean answers, long sinceNanos) {
+  /** The replicas of the active era that can serve now. */
+  public ServingReplicas serving() {
+    return ServingReplicas.of(active(), this::factsOf);
+  }
+
+  private InstanceId decidedAgo(long nanos) {
+    return history.ago(nanos).orElse(broadcast.decided());
+  }
+
+  private MemberFacts facts(
+      NodeId id, boolean answers, long sinceNanos, MemberFacts.Machine machine) {
     Optional<Member> member = active().member(id);
     boolean isSelf = id.equals(context.self());
     boolean lacksVote = isSelf ? isWithoutVote() : member.filter(this::isWithoutVote).isPresent()
         || Suspension.of(active(), id) && notices.withoutVote(id);
-    InstanceId due = history.ago(Math.min(sinceNanos, LAG_NANOS + detector.ageOfPosition(id)))
-        .orElse(broadcast.decided());
+    InstanceId due = decidedAgo(Math.min(sinceNanos, LAG_NANOS + detector.ageOfPosition(id)));
     MemberFacts.Log log = absent.isLeftBehind(id) ? MemberFacts.Log.LEFT_BEHIND
         : eras.decided(id).before(due) ? MemberFacts.Log.BEHIND : MemberFacts.Log.CAUGHT_UP;
     boolean knowsEra = isSelf || broadcast.progressOf(id)
         .filter(report -> report.active().compareTo(configurations.active()) >= 0).isPresent();
     return new MemberFacts(member.map(Member::role).orElse(Role.LEARNER), answers, lacksVote,
         disks.factOf(id), log, knowsEra, !isSelf && detector.keepsFailing(id),
-        checks.isOutvoted(id), machines.lags(id));
+        checks.isOutvoted(id), machine);
   }
 
   /** Whether this node is an acceptor or a proposer whose store may neither vote nor lead. */

@@ -6,6 +6,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.reconfig.rules.ConfigurationRules;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,8 @@ final class PresentTolerance {
   private FaultTolerance found;
 
   private record Situation(
-      List<Configuration> eras, List<NodeId> available, List<NodeId> confirming) {}
+      List<Configuration> eras, List<NodeId> available, List<NodeId> behind,
+      List<NodeId> confirming) {}
 
   PresentTolerance(ConfigurationRules rules) {
     this.rules = rules;
@@ -31,11 +33,13 @@ final class PresentTolerance {
     Situation now = new Situation(Stream.concat(Stream.of(active), pending.stream()).toList(),
         members.stream().map(MemberStatus::id)
             .filter(id -> Fitness.forQuorum(facts.factsOf(id)).isEmpty()).toList(),
+        ServingReplicas.of(active, facts::factsOf).withMachineBehind(),
         members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList());
     if (!now.equals(searched)) {
       searched = now;
       found = now.eras().stream()
-          .map(era -> rules.tolerance(era).with(now.available()::contains, now.confirming()))
+          .map(era -> rules.tolerance(era)
+              .with(now.available()::contains, now.behind(), now.confirming()))
           .min(Comparator.comparingInt(FaultTolerance::tolerates)).orElseThrow();
     }
     return found;

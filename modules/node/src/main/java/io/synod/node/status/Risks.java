@@ -6,6 +6,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.MemberText;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The warnings about the members: with auxiliaries or a master, the service continues with one
- * main acceptor only; a member runs, but cannot connect. Loop thread only.
+ * main acceptor only; one replica alone can serve; a member runs, but cannot connect. Loop thread
+ * only.
  */
 final class Risks {
   private final MemberView members;
@@ -29,8 +31,18 @@ final class Risks {
   /** Asked only while a leader works, because otherwise the problem names the missing members. */
   List<Finding> all() {
     Configuration active = members.active();
-    return Stream.of(oneDisk(active).or(() -> silentAuxiliaries(active)), mismatch(active))
-        .flatMap(Optional::stream).toList();
+    return Stream.of(oneDisk(active).or(() -> silentAuxiliaries(active)), oneServingReplica(),
+        mismatch(active)).flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Finding> oneServingReplica() {
+    ServingReplicas serving = members.serving();
+    List<NodeId> behind = serving.withMachineBehind();
+    return serving.fit().size() != 1 || behind.isEmpty() ? Optional.empty()
+        : warning("only " + serving.fit().get(0) + " can answer commands and reads, because the"
+            + " state machine of " + MemberText.names(behind) + " is behind its log. Do not stop "
+            + serving.fit().get(0) + "; the status of the others says what they wait for",
+            "the service no longer depends on one state machine");
   }
 
   private Optional<Finding> mismatch(Configuration active) {

@@ -37,6 +37,11 @@ public final class Fitness {
     return first(Unfit.Duty.LEAD, member);
   }
 
+  /** Why it would not answer commands and reads now, even with a leader and a quorum. */
+  public static Optional<Unfit> toServe(MemberFacts member) {
+    return first(Unfit.Duty.SERVE, member);
+  }
+
   private static Optional<Unfit> first(Unfit.Duty duty, MemberFacts member) {
     for (Unfit reason : REASONS) {
       if (reason.bars(duty, member)) {

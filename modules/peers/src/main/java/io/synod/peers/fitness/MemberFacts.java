@@ -13,11 +13,10 @@ import io.synod.api.model.Role;
  * @param knowsEra whether it has the active era on disk
  * @param keepsFailing whether it is in a crash loop, or its link comes and goes
  * @param outvoted whether a majority of the replicas has another state
- * @param machineLags whether its state machine is seconds behind its log, or hangs
  */
 public record MemberFacts(
     Role role, boolean answers, boolean lacksVote, Disk disk, Log log, boolean knowsEra,
-    boolean keepsFailing, boolean outvoted, boolean machineLags) {
+    boolean keepsFailing, boolean outvoted, Machine machine) {
   /** A disk that has been slow for seconds hangs. */
   public enum Disk { GOOD, SLOW, HANGING, FULL }
 
@@ -28,6 +27,17 @@ public record MemberFacts(
     BEHIND,
     /** It lacks votes that the passive acceptors have deleted. */
     LEFT_BEHIND
+  }
+
+  /** How far its state machine has applied the log that it has. */
+  public enum Machine {
+    KEEPS_UP,
+    /** It serves with a delay, as under overload. */
+    BUSY,
+    /** It is seconds behind, or hangs, or has not applied what was decided before a request. */
+    BEHIND,
+    /** It has not answered since a request. */
+    UNKNOWN
   }
 
   /** The facts about each node. Loop thread only. */
@@ -44,6 +54,6 @@ public record MemberFacts(
   /** The facts after a change that gives this role to the store that it has now. */
   public MemberFacts given(Role other) {
     return new MemberFacts(
-        other, answers, false, disk, log, knowsEra, keepsFailing, outvoted, machineLags);
+        other, answers, false, disk, log, knowsEra, keepsFailing, outvoted, machine);
   }
 }

@@ -3,13 +3,19 @@ package io.synod.peers.fitness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Role;
+import io.synod.peers.fitness.MemberFacts.Machine;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FitnessTest {
   private static MemberFacts member(Role role, MemberFacts.Disk disk, MemberFacts.Log log) {
-    return new MemberFacts(role, true, false, disk, log, true, false, false, false);
+    return new MemberFacts(role, true, false, disk, log, true, false, false, Machine.KEEPS_UP);
+  }
+
+  private static MemberFacts withMachine(Machine machine) {
+    return new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
+        MemberFacts.Log.CAUGHT_UP, true, false, false, machine);
   }
 
   @Test
@@ -40,7 +46,7 @@ class FitnessTest {
   @Test
   void anOutvotedReplicaVotesButDoesNotLead() {
     MemberFacts outvoted = new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
-        MemberFacts.Log.CAUGHT_UP, true, false, true, false);
+        MemberFacts.Log.CAUGHT_UP, true, false, true, Machine.KEEPS_UP);
 
     assertThat(Fitness.toVote(outvoted)).isEmpty();
     assertThat(Fitness.toLead(outvoted)).contains(Unfit.OUTVOTED);
@@ -48,10 +54,19 @@ class FitnessTest {
 
   @Test
   void aReplicaWhoseStateMachineLagsVotesButDoesNotLead() {
-    MemberFacts lagging = new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
-        MemberFacts.Log.CAUGHT_UP, true, false, false, true);
+    MemberFacts lagging = withMachine(Machine.BUSY);
 
     assertThat(Fitness.toVote(lagging)).isEmpty();
     assertThat(Fitness.toLead(lagging)).contains(Unfit.MACHINE_LAGS);
+    assertThat(Fitness.toServe(lagging)).isEmpty();
+  }
+
+  @Test
+  void aReplicaWhoseStateMachineIsBehindOrUnknownVotesButDoesNotServe() {
+    assertThat(Fitness.toVote(withMachine(Machine.BEHIND))).isEmpty();
+    assertThat(Fitness.toLead(withMachine(Machine.BEHIND))).contains(Unfit.MACHINE_LAGS);
+    assertThat(Fitness.toServe(withMachine(Machine.BEHIND))).contains(Unfit.MACHINE_BEHIND);
+    assertThat(Fitness.toVote(withMachine(Machine.UNKNOWN))).isEmpty();
+    assertThat(Fitness.toServe(withMachine(Machine.UNKNOWN))).contains(Unfit.MACHINE_UNKNOWN);
   }
 }

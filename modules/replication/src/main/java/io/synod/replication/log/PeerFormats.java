@@ -50,7 +50,7 @@ public final class PeerFormats implements Formats {
     return feature.isIn(highestOf(peer));
   }
 
-  /** Whether that peer has said that it lacks the feature. Asks it if necessary. */
+  @Override
   public boolean peerLacks(NodeId peer, Feature feature) {
     return !peerReads(peer, feature) && highestOf(peer) > 0;
   }

@@ -2,21 +2,26 @@ package io.synod.replication.machine;
 
 import io.synod.api.format.Feature;
 import io.synod.api.format.Formats;
+import io.synod.api.message.ReplicationMessage.MachineProgress;
 import io.synod.api.message.ReplicationMessage.MachineReport;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.peers.fitness.MemberFacts.Machine;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Tells the other replicas while this one lags or takes a snapshot, and keeps what they tell. A
- * replica that keeps up sends nothing. Loop thread only.
+ * replica that keeps up sends nothing unless it is asked. Loop thread only.
  */
 public final class MachineReports {
   /** A state machine lags if it is so far behind. Overload alone causes less: see Throttle. */
@@ -31,19 +36,22 @@ public final class MachineReports {
 
   private final NodeContext context;
   private final MachineCalls calls;
+  private final Supplier<InstanceId> applied;
   private final Formats formats;
   private final Supplier<Collection<NodeId>> replicas;
-  private final Map<NodeId, Stamped> heard = new TreeMap<>();
-  private final Map<NodeId, Stamped> told = new TreeMap<>();
+  private final Map<NodeId, Stamped<MachineReport>> heard = new TreeMap<>();
+  private final Map<NodeId, Stamped<MachineReport>> told = new TreeMap<>();
+  private final Map<NodeId, Stamped<MachineProgress>> progress = new TreeMap<>();
   private boolean takesSnapshot;
   private boolean isLooking;
 
-  private record Stamped(MachineReport report, long nanos) {}
+  private record Stamped<T>(T report, long nanos) {}
 
-  public MachineReports(NodeContext context, MachineCalls calls, Formats formats,
-      Supplier<Collection<NodeId>> replicas) {
+  public MachineReports(NodeContext context, MachineCalls calls, Supplier<InstanceId> applied,
+      Formats formats, Supplier<Collection<NodeId>> replicas) {
     this.context = context;
     this.calls = calls;
+    this.applied = applied;
     this.formats = formats;
     this.replicas = replicas;
   }
@@ -73,19 +81,75 @@ public final class MachineReports {
   }
 
   private void tell(NodeId peer, MachineReport own) {
-    Stamped last = told.get(peer);
+    Stamped<MachineReport> last = told.get(peer);
     if ((last == null || !last.report().equals(own) || age(last) >= REPEAT_NANOS)
         && formats.peerReads(peer, Feature.MACHINE_REPORTS)) {
-      told.put(peer, new Stamped(own, context.clock().nanos()));
+      told.put(peer, new Stamped<>(own, context.clock().nanos()));
+      if (own.lags()) {
+        tellProgress(peer);
+      }
       context.effects().sendNow(peer, own);
     }
+  }
+
+  /** Tells that node how far this state machine is. */
+  public void tellProgress(NodeId peer) {
+    if (formats.peerReads(peer, Feature.MACHINE_PROGRESS)) {
+      context.effects().sendNow(peer, ownProgress());
+    }
+  }
+
+  private MachineProgress ownProgress() {
+    return new MachineProgress(applied.get(), lagNanos());
+  }
+
+  public void onProgress(NodeId from, MachineProgress report) {
+    progress.values().removeIf(last -> age(last) > VALID_NANOS);
+    progress.put(from, new Stamped<>(report, context.clock().nanos()));
+  }
+
+  /** How the state machine of that replica is, as far as it says so unasked. */
+  public Machine factOf(NodeId replica) {
+    if (!lags(replica)) {
+      return Machine.KEEPS_UP;
+    }
+    // An earlier release does not say how far it lags. If this replica lags too, that is overload.
+    boolean isBehind = recentProgress(replica).map(last -> last.report().lagNanos() >= LAG_NANOS)
+        .orElseGet(() -> !lagsNotably(context.self()));
+    return isBehind ? Machine.BEHIND : Machine.BUSY;
+  }
+
+  /**
+   * The same for a request that was made so long ago. Silence proves nothing then: a replica that
+   * has just got a long log does not know yet that it lags.
+   *
+   * @param decidedAgo how far the log was decided some nanoseconds ago
+   */
+  public Machine factSince(NodeId replica, long nanosAgo, LongFunction<InstanceId> decidedAgo) {
+    Optional<Stamped<MachineProgress>> answer = recentProgress(replica)
+        .filter(last -> age(last) <= nanosAgo || replica.equals(context.self()));
+    Machine unasked = factOf(replica);
+    if (answer.isEmpty()) {
+      return unasked == Machine.BEHIND || formats.peerLacks(replica, Feature.MACHINE_PROGRESS)
+          ? unasked : Machine.UNKNOWN;
+    }
+    MachineProgress report = answer.get().report();
+    InstanceId due = decidedAgo.apply(Math.min(nanosAgo, LAG_NANOS + age(answer.get())));
+    return report.applied().before(due) || report.lagNanos() >= LAG_NANOS
+        ? Machine.BEHIND : unasked;
+  }
+
+  private Optional<Stamped<MachineProgress>> recentProgress(NodeId replica) {
+    return replica.equals(context.self())
+        ? Optional.of(new Stamped<>(ownProgress(), context.clock().nanos()))
+        : Optional.ofNullable(progress.get(replica)).filter(last -> age(last) <= VALID_NANOS);
   }
 
   public void onReport(NodeId from, MachineReport report) {
     if (report.equals(NOTHING)) {
       heard.remove(from);
     } else {
-      heard.put(from, new Stamped(report, context.clock().nanos()));
+      heard.put(from, new Stamped<>(report, context.clock().nanos()));
     }
   }
 
@@ -110,11 +174,11 @@ public final class MachineReports {
   }
 
   private boolean says(NodeId peer, Predicate<MachineReport> fact) {
-    Stamped last = heard.get(peer);
+    Stamped<MachineReport> last = heard.get(peer);
     return last != null && age(last) <= VALID_NANOS && fact.test(last.report());
   }
 
-  private long age(Stamped stamped) {
+  private long age(Stamped<?> stamped) {
     return context.clock().nanos() - stamped.nanos();
   }
 }

@@ -27,7 +27,8 @@ public enum Aspect {
           "ManualWorks", "ProgressWithQuorum", "ProgressWithinTolerance", "ReadyServes",
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",
           "GoalChoosesFit", "GoalReplacesUnfit", "LaggingLeaderLeaves", "OverloadIsRefused",
-          "SlowMachineCostsNothing", "SlowMachineIsReported",
+          "LeadersWorkEnds", "LastReplicaIsKept", "SlowMachineCostsNothing",
+          "SlowMachineIsReported",
           "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
           "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;

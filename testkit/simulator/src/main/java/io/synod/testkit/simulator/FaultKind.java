@@ -189,7 +189,10 @@ public enum FaultKind {
   CLOSED_MEMBER,
   /** The operator asks for another leader, whose disk may be full. */
   TRANSFERRED_LEADERSHIP,
-  /** The state machine of one replica hangs for up to minutes, or all get more than they can do. */
+  /**
+   * The state machine of one replica, of all but one, or of each new leader hangs for up to
+   * minutes; or all get more than they can do.
+   */
   LAGGING_MACHINE,
   /** State machines run beside their loops. Their calls take drawn times, and some take seconds. */
   SLOW_MACHINE,

@@ -12,6 +12,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.peers.fitness.Fitness;
+import io.synod.peers.fitness.ServingReplicas;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.rules.ConfigurationRules;
@@ -109,7 +110,7 @@ final class ChangePlanner {
 
   private FaultTolerance faultTolerance(
       Tolerance tolerance, Configuration configuration, Set<NodeId> joining) {
-    return tolerance.with(id -> isAvailable(id, joining),
+    return tolerance.with(id -> isAvailable(id, joining), facts.serving().withMachineBehind(),
         configuration.passive().stream().filter(member -> confirmsRestart(member, joining))
             .map(Member::id).toList());
   }
@@ -144,6 +145,13 @@ final class ChangePlanner {
     }
     after.ids().forEach(id -> facts.member(id).flatMap(Fitness::sickDisk).ifPresent(
         why -> warnings.add(id + " " + why.text() + ", so commands cannot count on it")));
+    ServingReplicas serving = facts.serving();
+    List<NodeId> behind = serving.withMachineBehind().stream().filter(after::mayLead).toList();
+    if (serving.losesOneIn(after) && serving.fit().stream().noneMatch(after::mayLead)
+        && !behind.isEmpty()) {
+      warnings.add("no replica that stays can serve now, because the state machines of " + behind
+          + " are behind. The change waits until one can");
+    }
     if (then.tolerates() == 0 && now.tolerates() > 0) {
       warnings.add("the new configuration tolerates no failure: the loss of " + then.smallestLoss()
           + " stops the service");

@@ -46,7 +46,7 @@ record Handovers(Site site) {
     site.time().pass(NOTICED);
   }
 
-  private Optional<String> whyNeeded(SimulatedNode asked, SimulatedNode node, String step) {
+  Optional<String> whyNeeded(SimulatedNode asked, SimulatedNode node, String step) {
     List<Optional<String>> answer = new ArrayList<>();
     asked.event(() -> asked.core().whyNeeded(node.id(), answer::add));
     site.time().require("ManualWorks", step, () -> !answer.isEmpty(), () -> "there is no answer");

@@ -1,0 +1,120 @@
+package io.synod.testkit.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.Seat;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A replica that has the log need not be able to serve. At first, n1 leads. */
+@Tag("simulation")
+class ServingReplicasTest {
+  private static final long SECOND = EventSimulator.SECOND;
+
+  private static void run(String variant, double seconds, Consumer<Story> plot) {
+    Story story = new Story(plot.andThen(Story::n1Leads));
+    SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).candidates(6)
+        .seconds(seconds).faults(Set.of()).load(2, 200).script(story, false).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    assertThat(story.open).as("events that did not happen").isZero();
+  }
+
+  private static void hang(Story story, double from, long seconds, int... nodes) {
+    story.at(from,
+        () -> IntStream.of(nodes).forEach(i -> story.node(i).speed().hang(seconds * SECOND)));
+  }
+
+  private static List<Optional<String>> whyNeeded(Story story, double at, int asked, int leaving) {
+    List<Optional<String>> answer = new ArrayList<>();
+    story.at(at, () -> story.node(asked).event(
+        () -> story.node(asked).core().whyNeeded(story.node(leaving).id(), answer::add)));
+    return answer;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"multi-paxos", "cheap-paxos", "vertical-paxos"})
+  void theOnlyServingReplicaWarnsAndMayNotStop(String variant) {
+    run(variant, 14, story -> {
+      SimulatedNode n1 = story.node(1);
+      hang(story, 2, 8, 2, 3);
+      List<Optional<String>> during = whyNeeded(story, 5, 1, 1);
+      List<Optional<String>> after = whyNeeded(story, 12, 1, 1);
+      story.at(9, () -> {
+        assertThat(during.get(0)).get().asString().contains("n2 has a state machine");
+        assertThat(n1.process().warning()).get().asString().contains("only n1 can answer");
+        assertThat(n1.process().membershipStatus().tolerance().orElseThrow().smallestLoss())
+            .containsExactly(n1.id());
+      });
+      story.at(13.5, () -> {
+        assertThat(after).containsExactly(Optional.empty());
+        assertThat(n1.process().warning()).isEmpty();
+      });
+    });
+  }
+
+  @Test
+  void oneServingReplicaThatStaysIsEnough() {
+    run("multi-paxos", 8, story -> {
+      hang(story, 2, 5, 2);
+      List<Optional<String>> answer = whyNeeded(story, 5, 1, 1);
+      story.at(6, () -> {
+        assertThat(answer).containsExactly(Optional.empty());
+        assertThat(story.node(1).process().warning()).isEmpty();
+      });
+    });
+  }
+
+  @Test
+  void aMoveToNewNodesWaitsForEachOfTheirStateMachines() {
+    run("multi-paxos", 64, story -> {
+      hang(story, 1, 45, 4, 5);
+      hang(story, 1, 60, 6);
+      List<ChangeOutcome> outcome = story.change(2, 1, new Change.SetMembers(
+          IntStream.of(4, 5, 6).mapToObj(i -> Seat.parse("n" + i + "@n" + i + ":1")).toList()));
+      story.at(60.5, () -> assertThat(story.node(1).process().membershipStatus().change())
+          .get().asString().contains("n6 has a state machine").doesNotContain("n5 has"));
+      story.at(63.5,
+          () -> assertThat(outcome).singleElement().isInstanceOf(ChangeOutcome.Active.class));
+    });
+  }
+
+  @Test
+  void aLeaderThatHangsAfterItsFirstWorkIsStillReplacedInSeconds() {
+    run("multi-paxos", 48, story -> {
+      List<SimulatedNode> leaders = new ArrayList<>();
+      giveEachLeaderWork(story, 2, leaders);
+      story.at(42, () -> {
+        assertThat(leaders).hasSize(3);
+        leaders.get(2).speed().hang(5 * SECOND);
+      });
+      story.at(45.9, () -> assertThat(leaders).hasSize(4));
+    });
+  }
+
+  private static void giveEachLeaderWork(Story story, double from, List<SimulatedNode> leaders) {
+    Supplier<Optional<SimulatedNode>> next = () -> IntStream.of(1, 2, 3).mapToObj(story::node)
+        .filter(node -> node.leading() && (leaders.isEmpty()
+            || node != leaders.get(leaders.size() - 1))).findFirst();
+    story.when(from, () -> next.get().isPresent(), () -> {
+      SimulatedNode leader = next.get().orElseThrow();
+      leaders.add(leader);
+      if (leaders.size() < 4) {
+        leader.speed().hang(6 * SECOND);
+        giveEachLeaderWork(story, story.now() + 1, leaders);
+      }
+    });
+  }
+}
