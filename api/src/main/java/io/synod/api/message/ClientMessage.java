@@ -299,7 +299,10 @@ public sealed interface ClientMessage {
   /** What that change waits for, as a text, and its outcome once that is known. */
   record Joining(String step, Optional<ChangeOutcome> outcome) implements ClientMessage {}
 
-  /** Keeps a connection and its session alive. Each ping gets exactly one answer. */
+  /**
+   * Keeps a connection and its session alive. Each ping gets exactly one answer. A negative number
+   * is no session, but a note for nodes that know it.
+   */
   record Ping(long session) implements ClientMessage {
     /**
      * In place of a session: the client reads {@link Members}, {@link Results}, {@link Working} and
@@ -321,7 +324,8 @@ public sealed interface ClientMessage {
   /**
    * The answer to a ping if another node would probably not answer requests sooner.
    *
-   * @param query whether the state machine is busy with a query of this client
+   * @param query whether the state machine is busy with a query of this client, or with a queue in
+   *     which a request of this client only waits for its turn
    */
   record Working(boolean query) implements ClientMessage {}
 

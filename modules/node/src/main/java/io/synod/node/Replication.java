@@ -200,8 +200,13 @@ public final class Replication {
   }
 
   /** As {@link Replica#drain}. */
-  public boolean drain() {
-    return replica.drain();
+  public boolean drain(long nanos) {
+    return replica.drain(nanos);
+  }
+
+  /** As {@link Replica#isWorkingOff}. */
+  public boolean isWorkingOff() {
+    return replica.isWorkingOff();
   }
 
   /** As {@link Replica#rejectUnsent}. */

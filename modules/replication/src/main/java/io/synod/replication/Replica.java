@@ -54,6 +54,7 @@ import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.machine.Call;
+import io.synod.replication.machine.Deadline;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineReports;
 import io.synod.replication.machine.Throttle;
@@ -66,6 +67,7 @@ import io.synod.replication.session.Intake;
 import io.synod.replication.session.OwnSession;
 import io.synod.replication.session.PendingSessions;
 import io.synod.replication.session.SessionTable;
+import io.synod.replication.session.TimedCaller;
 import io.synod.replication.verify.ComparisonBudget;
 import io.synod.replication.verify.DivergenceChecks;
 import java.util.Collection;
@@ -118,7 +120,6 @@ public final class Replica implements ReplicatedStateMachine {
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
   private Optional<String> refusal = Optional.empty();
-  private boolean isClosing;
 
   public Replica(NodeContext context, TotalOrderBroadcast broadcast, StateMachine user,
       EnclosingNode node, Formats formats, FailureDetector detector) {
@@ -241,8 +242,8 @@ public final class Replica implements ReplicatedStateMachine {
     return readService.stalledNanos();
   }
 
-  private long deadline() {
-    return context.clock().nanos() + requestTimeoutNanos;
+  private Deadline deadline(Object listener) {
+    return TimedCaller.deadline(listener, context.clock().nanos(), requestTimeoutNanos);
   }
 
   @Override
@@ -260,7 +261,7 @@ public final class Replica implements ReplicatedStateMachine {
   }
 
   private boolean accepts(byte[] command, Consumer<Outcome> then) {
-    Optional<Outcome> rejection = isClosing
+    Optional<Outcome> rejection = throttle.isClosing()
         ? Optional.of(new Outcome.Rejected(Reason.CLOSED, "the node is stopping"))
         : refusal.isEmpty() ? own.rejection(command.length)
             : Optional.of(new Outcome.Rejected(Reason.UNAVAILABLE, refusal.get()));
@@ -270,17 +271,17 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void openSession(long nonce, LongConsumer then) {
-    openings.open(nonce, deadline(), then);
+    openings.open(nonce, deadline(then).end(), then);
   }
 
   @Override
   public void submit(
       long session, long sequence, long answered, List<byte[]> commands, SessionListener then) {
-    if (refusal.isPresent() || isClosing) {
+    if (refusal.isPresent() || throttle.isClosing()) {
       then.refused(sequence, false);
     } else {
       clients.submit(
-          new ClientSessions.Run(session, sequence, answered, commands), deadline(), then);
+          new ClientSessions.Run(session, sequence, answered, commands), deadline(then), then);
     }
   }
 
@@ -289,7 +290,7 @@ public final class Replica implements ReplicatedStateMachine {
     if (refusal.isPresent() || !Feature.WITHDRAWALS.isIn(format())) {
       then.refused(sequence, refusal.isEmpty());
     } else {
-      clients.withdraw(session, sequence, answered, deadline(), then);
+      clients.withdraw(session, sequence, answered, deadline(then), then);
     }
   }
 
@@ -315,7 +316,8 @@ public final class Replica implements ReplicatedStateMachine {
           + " state may be of any age: it is an auxiliary, or not a member. Read at one of "
           + members.get()));
     } else {
-      readService.read(mode, InstanceId.max(minIndex, startedAt), query, deadline(), then);
+      readService.read(
+          mode, InstanceId.max(minIndex, startedAt), query, deadline(then).end(), then);
     }
   }
 
@@ -446,9 +448,7 @@ public final class Replica implements ReplicatedStateMachine {
     led = leads;
     notes.endOfTurn();
     if (forwarder.open()) {
-      own.firstUnsentDeadline().ifPresent(clients::sendBefore);
-      own.sendPending();
-      clients.sendPending();
+      clients.sendPending(own.readyToSend());
     }
     own.timeHasPassed();
     readService.endOfTurn();
@@ -554,9 +554,15 @@ public final class Replica implements ReplicatedStateMachine {
     refusal = reason;
   }
 
-  /** Refuses new commands for good. Returns whether callers still wait for earlier ones. */
-  public boolean drain() {
-    isClosing = true;
+  /** As {@link Throttle#isWorkingOff}. */
+  public boolean isWorkingOff() {
+    return throttle.isWorkingOff(() -> members.get().stream().anyMatch(
+        peer -> !peer.equals(context.self()) && detector.hears(peer) && !reports.lags(peer)));
+  }
+
+  /** Refuses new commands, and closes in that time. Returns whether callers still wait. */
+  public boolean drain(long nanos) {
+    throttle.closeAt(context.clock().nanos() + nanos);
     return own.isAwaited() || clients.waiting() > 0;
   }
 

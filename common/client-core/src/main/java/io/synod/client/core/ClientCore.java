@@ -35,6 +35,7 @@ final class ClientCore {
   private boolean asked;
   private long askedAt;
   private boolean closing;
+  private OptionalLong closesAt = OptionalLong.empty();
   private boolean hasMetNode;
 
   ClientCore(
@@ -244,7 +245,8 @@ final class ClientCore {
     } else if (answer instanceof ClientMessage.Stalled stalled) {
       failures.add(nodes.current(), stalled.reason(), now);
     } else if (answer instanceof ClientMessage.Working working && working.query()) {
-      failures.add(nodes.current(), "a query of this client was running" + MORE_TIME, now);
+      failures.add(nodes.current(), (reads.awaitsAnswer() ? "a query of this client was running"
+          : "the state machine was busy with earlier commands") + MORE_TIME, now);
     } else if (owed.isEmpty()) {
       nodes.works();
     }
@@ -393,6 +395,9 @@ final class ClientCore {
       askedAt = now;
       connection.send(new ClientMessage.OpenSession(nonce));
     }
+    if (closesAt.isPresent() && !commands.isEmpty()) {
+      connection.tellClosing(closesAt.getAsLong(), now);
+    }
     commands.sendOneByOne(fullDisks.areEverywhere());
     commands.send(connection, now);
     reads.send(connection, connection.watch().explains(), now);
@@ -418,9 +423,10 @@ final class ClientCore {
         reads.nextTimeout(connection.isReady() ? commands.nextSend(next) : next));
   }
 
-  /** Accepts nothing new from now on; outstanding commands and reads continue. */
-  void closing() {
+  /** Accepts nothing new from now on; outstanding requests continue until that time. */
+  void closing(long until) {
     closing = true;
+    closesAt = OptionalLong.of(until);
   }
 
   boolean isIdle() {

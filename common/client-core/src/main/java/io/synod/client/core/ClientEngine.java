@@ -95,8 +95,8 @@ public final class ClientEngine {
       void deliver(ClientCore plain, long now) {
         if (closeBy.isEmpty()) {
           closeBy = OptionalLong.of(now + nanos);
-          plain.closing();
-          groups.closing();
+          plain.closing(now + nanos);
+          groups.closing(now + nanos);
         }
       }
     });
@@ -110,9 +110,10 @@ public final class ClientEngine {
 
   /** Ends everything that is outstanding. The last call. */
   public void end() {
-    core.closing();
-    groups.closing();
-    deliver(events.close(), driver.nanos.getAsLong());
+    long now = driver.nanos.getAsLong();
+    core.closing(now);
+    groups.closing(now);
+    deliver(events.close(), now);
     groups.close();
     core.close();
   }

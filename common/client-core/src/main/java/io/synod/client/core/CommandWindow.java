@@ -117,14 +117,18 @@ final class CommandWindow {
       at(next).sent();
       link.send(new ClientMessage.Submit(session, next++, head - 1, List.of()));
     }
-    long limit = Math.min(Math.min(end, invalidAt), oneByOne ? head + 1 : NEVER);
-    while (next < limit) {
-      link.send(submit(limit));
-    }
+    sendUpTo(Math.min(Math.min(end, invalidAt), oneByOne ? head + 1 : NEVER), link, now);
     while (hasMore() && (runs.hasRoom(now) || waitingBytes >= batchBytes)) {
       takeRun(probing || oneByOne ? 1 : MAX_PER_MESSAGE);
-      link.send(submit(end));
+      sendUpTo(end, link, now);
       runs.add(end, now);
+    }
+  }
+
+  private void sendUpTo(long limit, MessageSender link, long now) {
+    while (next < limit) {
+      long deadline = at(next).deadline();
+      link.send(submit(limit, deadline + link.deadlineGrain()), deadline, now);
     }
   }
 
@@ -156,17 +160,17 @@ final class CommandWindow {
   }
 
   /**
-   * One message with commands from {@code next} on, up to {@code limit}; moves {@code next} behind
-   * them.
+   * One message with commands from {@code next} on, up to {@code limit} and up to that deadline;
+   * moves {@code next} behind them.
    */
-  private ClientMessage.Submit submit(long limit) {
+  private ClientMessage.Submit submit(long limit, long lastDeadline) {
     long sequence = next;
     List<byte[]> commands = new ArrayList<>((int) Math.min(limit - next, MAX_PER_MESSAGE));
     long bytes = 0;
     while (next < limit && commands.size() < MAX_PER_MESSAGE) {
       PendingCommand command = at(next);
       bytes += command.command().length;
-      if (!commands.isEmpty() && bytes > batchBytes) {
+      if (!commands.isEmpty() && (bytes > batchBytes || command.deadline() - lastDeadline > 0)) {
         break;
       }
       command.sent();

@@ -1,5 +1,6 @@
 package io.synod.client.core;
 
+import io.synod.api.message.CallerTime;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import java.util.OptionalLong;
@@ -13,6 +14,10 @@ final class Connection implements MessageSender {
   /** A connection that is {@code DRAINING} or {@code HELD} is open, but sends only pings. */
   private enum Phase { IDLE, CONNECTING, OPEN, DRAINING, HELD, PAUSING }
 
+  /** The node learns the age of requests in so many steps, so that fresh ones need no message. */
+  private static final int STEPS_OF_TIMEOUT = 64;
+  private static final long NOT_TOLD = -1;
+
   private final NodeChoice nodes;
   private final Connector connector;
   private final ClientLimits limits;
@@ -25,6 +30,9 @@ final class Connection implements MessageSender {
   private long attempt;
   private long phaseEnds;
   private long drainingSince;
+  /** The age that the node takes for the next request. */
+  private long toldAge = NOT_TOLD;
+  private boolean hasToldClosing;
 
   Connection(
       NodeChoice nodes, Connector connector, ClientLimits limits, Backoff backoff,
@@ -76,6 +84,8 @@ final class Connection implements MessageSender {
     this.link = link;
     phase = Phase.OPEN;
     watch = new NodeWatch(limits, patience, now);
+    toldAge = NOT_TOLD;
+    hasToldClosing = false;
     ping(ClientMessage.Ping.GREETING, now);
   }
 
@@ -126,6 +136,38 @@ final class Connection implements MessageSender {
     link.send(message);
   }
 
+  @Override
+  public void send(ClientMessage request, long deadline, long now) {
+    long age = Math.max(0, Math.min(limits.request(), limits.request() - (deadline - now)));
+    age -= age % deadlineGrain();
+    if (age != toldAge) {
+      toldAge = age;
+      tell(new CallerTime.Limit(millis(limits.request()), millis(age)), now);
+    }
+    send(request);
+  }
+
+  @Override
+  public long deadlineGrain() {
+    return limits.request() / STEPS_OF_TIMEOUT;
+  }
+
+  /** Says once on each connection that the client closes at that time. */
+  void tellClosing(long closesAt, long now) {
+    if (!hasToldClosing) {
+      hasToldClosing = true;
+      tell(new CallerTime.Closing(millis(closesAt - now)), now);
+    }
+  }
+
+  private void tell(CallerTime time, long now) {
+    ping(time.asPing().session(), now);
+  }
+
+  private static long millis(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+
   private void ping(long session, long now) {
     watch.pinged(now);
     link.send(new ClientMessage.Ping(session));
@@ -141,7 +183,7 @@ final class Connection implements MessageSender {
       connect(now);
     } else if (phase == Phase.CONNECTING && phaseEnds - now <= 0) {
       moveOn("no connection within " + CoreSettings.CONNECT_TIMEOUT.key() + " = "
-          + TimeUnit.NANOSECONDS.toMillis(limits.connect()) + "ms", now);
+          + millis(limits.connect()) + "ms", now);
       return true;
     } else if (isOpen() && watch.deadAt(orPing(owed)) - now <= 0) {
       if (owed.isPresent()) {

@@ -54,8 +54,11 @@ final class GroupLine implements Connector {
     return resting ? OptionalLong.empty() : OptionalLong.of(core.nextTime(now));
   }
 
-  void closing() {
-    core.closing();
+  void closing(long until) {
+    core.closing(until);
+    if (!core.isIdle()) {
+      groups.due(this);
+    }
   }
 
   boolean isIdle() {

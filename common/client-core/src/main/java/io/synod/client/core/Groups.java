@@ -134,9 +134,9 @@ final class Groups {
   }
 
   /** Accepts nothing new from now on. */
-  void closing() {
+  void closing(long until) {
     closing = true;
-    lines.values().forEach(GroupLine::closing);
+    lines.values().forEach(line -> line.closing(until));
   }
 
   boolean isIdle() {

@@ -53,7 +53,7 @@ final class ReadTable {
       if (read instanceof PendingLogRead && !knowsLog) {
         toSend.add(request);
       } else if (read != null && !read.onItsWay()) {
-        link.send(read.send(request, now));
+        link.send(read.send(request, now), read.deadline(), now);
       }
     }
   }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.message.CallerTime;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Pong;
 import io.synod.api.message.ClientMessage.Query;
@@ -48,6 +49,51 @@ class LateAnswersTest {
     link.applied(1, "A");
     assertThat(link.all(Submit.class)).hasSize(1);
     assertThat(stages.get(0)).isCompletedWithValueMatching(Outcome.Applied.class::isInstance);
+  }
+
+  private static List<CallerTime> told(ClientHarness.Link link) {
+    return link.all(ClientMessage.Ping.class).stream()
+        .flatMap(ping -> CallerTime.of(ping).stream()).toList();
+  }
+
+  @Test
+  void theClientStaysWhereItsCommandOnlyWaitsAndFreshCommandsShareOneLimit() {
+    ClientHarness.Link link = harness.withSession(stages, "a");
+    link.answersPings(new Working(true), ofSeconds(8));
+    harness.submit("b");
+    harness.turn();
+
+    assertThat(link.closed).isFalse();
+    assertThat(link.submitted()).containsExactly("1:a", "2:b");
+    assertThat(told(link)).containsExactly(new CallerTime.Limit(10_000, 0));
+  }
+
+  @Test
+  void theNextNodeLearnsHowMuchTimeEachCommandHasUsed() {
+    ClientHarness.Link first = harness.withSession(stages, "a");
+    first.answersPings(new Working(true), ofMillis(2_500));
+    harness.submit("b");
+    first.answersPings(new Working(true), ofMillis(2_500));
+    first.lose();
+    harness.pass(ofMillis(50));
+
+    ClientHarness.Link second = harness.accept();
+
+    assertThat(second.all(Submit.class)).hasSize(2);
+    assertThat(told(second)).containsExactly(
+        new CallerTime.Limit(10_000, 5_000), new CallerTime.Limit(10_000, 2_500));
+  }
+
+  @Test
+  void aClosingClientSaysOnceHowLongItStillWaits() {
+    ClientHarness.Link link = harness.withSession(stages, "a");
+
+    harness.core.closing(harness.now + ofSeconds(3).toNanos());
+    harness.turn();
+    link.answersPings(new Working(true), ofSeconds(1));
+
+    assertThat(told(link))
+        .containsExactly(new CallerTime.Limit(10_000, 0), new CallerTime.Closing(3_000));
   }
 
   @Test

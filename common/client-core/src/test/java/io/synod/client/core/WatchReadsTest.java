@@ -44,7 +44,7 @@ class WatchReadsTest {
   @Test
   void closingDoesNotWaitForAWatch() {
     assertThat(afterSevenWaitFor(8)).isNotDone();
-    harness.core.closing();
+    harness.core.closing(harness.now);
 
     assertThat(harness.core.isIdle()).isTrue();
   }

@@ -1,14 +1,18 @@
 package io.synod.serving.gateway;
 
 import io.synod.api.effect.EventLog;
+import io.synod.api.message.CallerTime;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Refusal.Kind;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Traffic;
+import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.session.TimedCaller;
 import io.synod.serving.LoopQueue;
 import io.synod.serving.LoopTask;
 import io.synod.serving.MessageSizes;
@@ -103,13 +107,16 @@ public final class ClientGateway implements ClientReceiver {
     if (message instanceof ClientMessage.Ping ping
         && ping.session() == ClientMessage.Ping.GREETING) {
       from.greeted();
+    } else if (message instanceof ClientMessage.Ping ping) {
+      CallerTime.of(ping).ifPresent(time -> from.told(time, nanos.getAsLong()));
     } else if (message instanceof ClientMessage.Submit submit && !submit.commands().isEmpty()) {
       sampler.submitted(message);
     }
     int weight = MessageSizes.of(message);
     long before = from.addRequested(weight);
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
-    if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
+    Arrived arrived = new Arrived(this, from, message, from.limit(), weight);
+    if (!fits || !loop.offer(arrived, limits.bytes)) {
       from.addRequested(-weight);
       sampler.dropped(message);
       count(message, Traffic.Answer.OVERLOADED);
@@ -184,14 +191,13 @@ public final class ClientGateway implements ClientReceiver {
     guide.members().filter(client::learns).ifPresent(members -> reply(client, members));
   }
 
-  private record Arrived(
-      ClientGateway gateway, ConnectedClient client, ClientMessage message, int weight)
-      implements LoopTask {
+  private record Arrived(ClientGateway gateway, ConnectedClient client, ClientMessage message,
+      Optional<CallerTime.Limit> limit, int weight) implements LoopTask {
     @Override
     public void run() {
       client.addRequested(-weight);
       if (client.isOpen()) {
-        gateway.handle(client, message);
+        gateway.handle(client, message, limit);
       } else {
         gateway.sampler.dropped(message);
       }
@@ -203,7 +209,8 @@ public final class ClientGateway implements ClientReceiver {
     }
   }
 
-  private void handle(ConnectedClient client, ClientMessage message) {
+  private void handle(
+      ConnectedClient client, ClientMessage message, Optional<CallerTime.Limit> limit) {
     sampled.onRequest(message);
     if (message instanceof ClientMessage.Ping) {
       tellMembers(client); // at each ping, because an overloaded node refuses the greeting, too
@@ -213,18 +220,19 @@ public final class ClientGateway implements ClientReceiver {
       count(message, Traffic.Answer.REDIRECTED);
       send(client, refusal(message, Kind.UNAVAILABLE, outside.get()));
     } else if (message instanceof ClientMessage.Submit submit) {
-      submit(client, submit);
+      submit(client, submit, limit);
     } else if (message instanceof ClientMessage.Query query) {
-      read(client, query);
+      read(client, query, limit);
     } else if (message instanceof ClientMessage.ReadLog read) {
       machine.readLog(cluster, read.after(), read.maxBytes(), new LogReading(
           read.request(), guide, () -> hasRoomFor(client), answer -> send(client, answer)));
     } else if (message instanceof ClientMessage.OpenSession open) {
       openSession(client, open);
     } else if (message instanceof ClientMessage.Ping ping) {
-      keepOnly(client, ping.session());
-      reply(client, !client.hasGreeted() ? new ClientMessage.Pong()
-          : client.isInQuery() ? new ClientMessage.Working(true) : guide.state());
+      if (CallerTime.of(ping).isEmpty()) {
+        keepOnly(client, ping.session());
+      }
+      reply(client, guide.answerTo(client));
     } else {
       log.warn("a client sent a " + message.getClass().getSimpleName() + ", which only nodes send;"
           + " the node closes its connection");
@@ -253,8 +261,10 @@ public final class ClientGateway implements ClientReceiver {
     }
     keepOnly(client, 0); // the client of a group pings only while it waits
     waiting++;
+    client.addOwed(1);
     machine.openSession(open.nonce(), session -> {
       waiting--;
+      client.addOwed(-1);
       reply(client, session < 0
           ? refusal(open, Kind.UNAVAILABLE, "no session can be opened now")
           : new ClientMessage.SessionOpened(open.nonce(), session));
@@ -264,7 +274,8 @@ public final class ClientGateway implements ClientReceiver {
   /**
    * If a command is refused, all commands after it are refused too, because a session has no gaps.
    */
-  private void submit(ConnectedClient client, ClientMessage.Submit submit) {
+  private void submit(
+      ConnectedClient client, ClientMessage.Submit submit, Optional<CallerTime.Limit> limit) {
     if (submit.session() < 1 || submit.sequence() < 1) {
       reply(client, refusal(submit, Kind.INVALID, "sessions and commands are numbered from 1"));
       return;
@@ -277,17 +288,23 @@ public final class ClientGateway implements ClientReceiver {
     Optional<String> full = limits.capacity.fullSpace(submit.size());
     List<byte[]> fitting = fitting(submit.commands());
     if (!limits.check.isNeeded(true, full.isPresent())) {
-      take(client, submit, full, new CommandCheck.Verdict(fitting.size(), Optional.empty(), false));
+      take(client, submit, limit, full,
+          new CommandCheck.Verdict(fitting.size(), Optional.empty(), false));
       return;
     }
     client.addRequested(submit.size());
+    client.addOwed(1);
+    long asked = nanos.getAsLong();
     limits.check.ask(fitting, true, full.isPresent(), verdict -> {
       client.addRequested(-submit.size());
+      client.addOwed(-1);
       if (client.isOpen()) {
-        take(client, submit, full, verdict);
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - asked);
+        take(client, submit, limit.map(told -> told.after(millis)), full, verdict);
       }
     }, late -> {
       client.addRequested(-submit.size());
+      client.addOwed(-1);
       reply(client, refusal(submit, Kind.OVERLOADED, late));
     });
   }
@@ -301,20 +318,20 @@ public final class ClientGateway implements ClientReceiver {
     return fit == commands.size() ? commands : commands.subList(0, fit);
   }
 
-  private void take(ConnectedClient client, ClientMessage.Submit submit, Optional<String> full,
-      CommandCheck.Verdict verdict) {
+  private void take(ConnectedClient client, ClientMessage.Submit submit,
+      Optional<CallerTime.Limit> limit, Optional<String> full, CommandCheck.Verdict verdict) {
     List<byte[]> commands = submit.commands();
     int fit = verdict.allowed();
     if (limits.capacity.refusalBySpace(submit.size(), full, verdict.freeSpace()).isPresent()) {
       reply(client, ClientMessage.Refusal.forFullDisk(submit, full.orElseThrow()));
       return;
     } else if (commands.isEmpty()) {
-      machine.withdraw(
-          submit.session(), submit.sequence(), submit.answered(), replies(client, submit, 1));
+      machine.withdraw(submit.session(), submit.sequence(), submit.answered(),
+          replies(client, submit, 1, Optional.empty()));
     } else if (fit > 0) {
       machine.submit(submit.session(), submit.sequence(), submit.answered(),
           fit == commands.size() ? commands : commands.subList(0, fit),
-          replies(client, submit, fit));
+          replies(client, submit, fit, limit));
     }
     if (fit < commands.size()) {
       reply(client, new ClientMessage.Refusal(Kind.INVALID, submit.session(),
@@ -323,14 +340,17 @@ public final class ClientGateway implements ClientReceiver {
     }
   }
 
-  private SessionReplies replies(ConnectedClient client, ClientMessage.Submit submit, int count) {
-    SessionReplies replies = new SessionReplies(
-        self, submit.session(), submit.sequence(), count, message -> reply(client, message));
+  private SessionReplies replies(ConnectedClient client, ClientMessage.Submit submit, int count,
+      Optional<CallerTime.Limit> limit) {
+    SessionReplies replies = new SessionReplies(self, submit, count,
+        message -> reply(client, message), limit, () -> client.closesAt().isEmpty()
+            ? Long.MAX_VALUE : client.closesAt().getAsLong() - nanos.getAsLong());
     client.sessions().put(submit.session(), replies);
     return replies;
   }
 
-  private void read(ConnectedClient client, ClientMessage.Query query) {
+  private void read(
+      ConnectedClient client, ClientMessage.Query query, Optional<CallerTime.Limit> limit) {
     if (query.query().length > limits.requestBytes) {
       reply(client, refusal(query, Kind.INVALID, tooLarge(query.query().length)));
     } else if (waiting >= limits.waiting()) {
@@ -338,21 +358,35 @@ public final class ClientGateway implements ClientReceiver {
     } else {
       waiting++;
       client.addRequested(query.size());
-      machine.read(query.mode(), query.minIndex(), query.query(), new Reading(client, query));
+      client.addOwed(isWatch(query) ? 0 : 1);
+      machine.read(query.mode(), query.minIndex(), query.query(),
+          new Reading(client, query, isWatch(query) ? Optional.empty() : limit));
     }
+  }
+
+  /** A watch waits for an entry that may never come, so the node's own time-out ends it. */
+  private static boolean isWatch(ClientMessage.Query query) {
+    return query.mode() == ReadMode.STALE && !query.minIndex().equals(InstanceId.NONE);
   }
 
   /**
    * A read of a client, which is answered after the client has received enough of the earlier
    * answers.
    */
-  private final class Reading implements ReplicatedStateMachine.Reader {
+  private final class Reading implements ReplicatedStateMachine.Reader, TimedCaller {
     private final ConnectedClient client;
     private final ClientMessage.Query query;
+    private final Optional<CallerTime.Limit> limit;
 
-    Reading(ConnectedClient client, ClientMessage.Query query) {
+    Reading(ConnectedClient client, ClientMessage.Query query, Optional<CallerTime.Limit> limit) {
       this.client = client;
       this.query = query;
+      this.limit = limit;
+    }
+
+    @Override
+    public Optional<CallerTime.Limit> limit() {
+      return limit;
     }
 
     @Override
@@ -368,6 +402,7 @@ public final class ClientGateway implements ClientReceiver {
     @Override
     public void accept(ReadOutcome outcome) {
       waiting--;
+      client.addOwed(isWatch(query) ? 0 : -1);
       client.queries().remove(this);
       client.addRequested(-query.size());
       if (!Traffic.isEndOfWait(query.mode(), query.minIndex(), outcome)) {

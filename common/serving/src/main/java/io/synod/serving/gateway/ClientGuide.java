@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -23,6 +24,7 @@ public final class ClientGuide {
   private final NodeId self;
   private final ConfigurationSource configurations;
   private final Supplier<NodeStatus> status;
+  private final BooleanSupplier isWorkingOff;
   private final boolean advertises;
   private final LongSupplier nanos;
   private Era active;
@@ -32,13 +34,15 @@ public final class ClientGuide {
   private ClientMessage state;
   private long stateNanos;
 
+  /** {@code isWorkingOff}: requests wait only for their turn, and would do so at any node. */
   public ClientGuide(
       NodeId self, ConfigurationSource configurations, Supplier<NodeStatus> status,
-      boolean advertises, LongSupplier nanos) {
+      BooleanSupplier isWorkingOff, boolean advertises, LongSupplier nanos) {
     this.nanos = nanos;
     this.self = self;
     this.configurations = configurations;
     this.status = status;
+    this.isWorkingOff = isWorkingOff;
     this.advertises = advertises;
   }
 
@@ -85,7 +89,17 @@ public final class ClientGuide {
         + (advertises ? "; use one of " + addresses : ""));
   }
 
-  /** The answer to a ping. A problem of the whole cluster is no reason to go to another node. */
+  /** The answer to a ping. A client that left a queue would only join the end of another one. */
+  ClientMessage answerTo(ConnectedClient client) {
+    if (!client.hasGreeted()) {
+      return new ClientMessage.Pong();
+    }
+    boolean isBusy = client.isInQuery() || client.isOwedAnswer()
+        && state() instanceof ClientMessage.Working && isWorkingOff.getAsBoolean();
+    return isBusy ? new ClientMessage.Working(true) : state();
+  }
+
+  /** A problem of the whole cluster is no reason to go to another node. */
   ClientMessage state() {
     long now = nanos.getAsLong();
     if (state == null || now - stateNanos >= STATE_NANOS) {

@@ -1,5 +1,6 @@
 package io.synod.serving.gateway;
 
+import io.synod.api.message.CallerTime;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import java.util.ArrayList;
@@ -7,7 +8,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One connection of a client. Loop thread only, unless a method says otherwise. */
@@ -21,6 +25,10 @@ final class ConnectedClient {
   private final ReaderWatch reader = new ReaderWatch();
   private volatile boolean gone;
   private volatile boolean greeted;
+  private volatile Optional<CallerTime.Limit> limit = Optional.empty();
+  private volatile OptionalLong closesAt = OptionalLong.empty();
+  /** Its requests for a session and its reads that wait, without watches. */
+  private int owed;
   private ClientMessage.Members told;
   private long replyBytes;
   private boolean open = true;
@@ -60,6 +68,33 @@ final class ConnectedClient {
 
   boolean hasGreeted() {
     return greeted;
+  }
+
+  /** On the thread of the transport, so that it also counts if its ping is refused. */
+  void told(CallerTime time, long now) {
+    if (time instanceof CallerTime.Limit next) {
+      limit = Optional.of(next);
+    } else if (time instanceof CallerTime.Closing closing) {
+      closesAt = OptionalLong.of(now + TimeUnit.MILLISECONDS.toNanos(closing.inMillis()));
+    }
+  }
+
+  /** For the request that arrives now. On the thread of the transport. */
+  Optional<CallerTime.Limit> limit() {
+    return limit;
+  }
+
+  OptionalLong closesAt() {
+    return closesAt;
+  }
+
+  void addOwed(int requests) {
+    owed += requests;
+  }
+
+  /** Whether it waits for something that a quick node would answer at once. */
+  boolean isOwedAnswer() {
+    return owed > 0 || sessions.values().stream().anyMatch(SessionReplies::isUnanswered);
   }
 
   Set<Object> queries() {

@@ -47,7 +47,7 @@ final class Farewell {
     loop.post(() -> {
       if (!begun) {
         begun = true;
-        core.replication().drain();
+        core.replication().drain(COMMANDS_NANOS);
         check(System.nanoTime() + (handsOver && core.leadership().leave() ? SUCCESSOR_NANOS : 0));
       }
     });
@@ -55,7 +55,7 @@ final class Farewell {
   }
 
   private void check(long successorUntil) {
-    if (core.replication().drain() && core.report().outage().isEmpty()
+    if (core.replication().drain(COMMANDS_NANOS) && core.report().outage().isEmpty()
         || core.leadership().awaitsSuccessor() && System.nanoTime() - successorUntil < 0) {
       timers.after(CHECK_NANOS, () -> check(successorUntil));
     } else {

@@ -195,7 +195,8 @@ final class LogNode implements NodeKind<Node> {
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
             new CommandCheck(core.replication().calls(), layers.machine()), notifier::isMember),
         new ClientGuide(config.node(), layers.configurations(), core.report()::status,
-            config.get(RuntimeSettings.ADVERTISE_MEMBERS), System::nanoTime),
+            core.replication()::isWorkingOff, config.get(RuntimeSettings.ADVERTISE_MEMBERS),
+            System::nanoTime),
         System::nanoTime, new ClientGateway.Reports(
             new NodeLog(SafeLog.of(ClientGateway.class), config.node()), traffic, measurements));
     if (inHost.isEmpty()) {

@@ -5,6 +5,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -14,7 +16,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Each replica may have its equal share of one second of work in the log, and adds nothing while
  * its state machine lags. A burst reaches that share by {@link SlowStart}. A command that would
- * probably time out in the log does not enter it.
+ * probably not be applied before its caller stops waiting does not enter the log.
  */
 public final class Throttle {
   /** The work that all replicas together may have in the log. */
@@ -31,16 +33,32 @@ public final class Throttle {
   private final IntSupplier replicas;
   private final LongSupplier backlogBytes;
   private final long maxCommand;
-  private final long timeoutNanos;
   private final CommandCost cost = new CommandCost();
   private final SlowStart start;
   /** What has entered the log, and is neither answered nor dropped. */
   private long commands;
   private long bytes;
-  private Limits limits = new Limits(0, 0, 0);
+  private OptionalLong closesAt = OptionalLong.empty();
+  private Review last = new Review(0, 0, 0, 0, 0, Load.LIGHT);
 
-  /** The result of a {@link #review}. */
-  private record Limits(long commands, long bytes, long earliestDeadline) {}
+  /**
+   * What holds for the commands of one turn.
+   *
+   * @param commands how many may be in the log
+   * @param bytes the same for their size
+   * @param waitNanos for how long a new command will wait in the log
+   * @param costNanos for how long it will then run
+   */
+  private record Review(
+      long now, long commands, long bytes, long waitNanos, long costNanos, Load load) {}
+
+  private enum Load {
+    LIGHT,
+    /** The state machine is what limits the commands. */
+    FULL,
+    /** It may hang, or catch up in a moment, so there is no telling when a command would run. */
+    LAGGING
+  }
 
   public Throttle(NodeContext context, MachineCalls calls, IntSupplier replicas,
       LongSupplier backlogBytes) {
@@ -49,7 +67,6 @@ public final class Throttle {
     this.replicas = replicas;
     this.backlogBytes = backlogBytes;
     this.maxCommand = context.settings().get(ReplicationSettings.MAX_COMMAND);
-    this.timeoutNanos = context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     this.start = new SlowStart(context.clock().nanos());
   }
 
@@ -58,13 +75,31 @@ public final class Throttle {
     cost.add(count, nanos);
   }
 
-  /** Called before {@link #room} and {@link #isTooLate}, once for many commands. */
+  /** This node waits for its commands only until that time. Later calls change nothing. */
+  public void closeAt(long nanos) {
+    closesAt = OptionalLong.of(closesAt.orElse(nanos));
+  }
+
+  public boolean isClosing() {
+    return closesAt.isPresent();
+  }
+
+  /** Called before the questions about new commands, once for many of them. */
   public void review() {
     long now = context.clock().nanos();
     long lag = calls.lagNanos();
     start.shrinkIfDue(now, commands);
-    long most = lag >= MachineReports.LAG_NANOS ? 0 : Math.min(start.window(), share());
-    limits = new Limits(most, mostBytes(), now + Math.min(timeoutNanos / 2, neededNanos(lag)));
+    Load load = load(lag);
+    last = new Review(now, load == Load.LAGGING ? 0 : Math.min(start.window(), share()),
+        mostBytes(), lag + (long) (commands * cost.nanos()), (long) cost.nanos(), load);
+  }
+
+  private Load load(long lag) {
+    if (lag >= MachineReports.LAG_NANOS) {
+      return Load.LAGGING;
+    }
+    boolean usesHalfOfShare = 2 * Math.max(1, start.peak()) >= share();
+    return lag >= MachineReports.NOTABLE_NANOS || usesHalfOfShare ? Load.FULL : Load.LIGHT;
   }
 
   /** This replica's part of the backlog, in commands. */
@@ -76,14 +111,9 @@ public final class Throttle {
     return Math.max(LEAST_BYTES, backlogBytes.getAsLong());
   }
 
-  /** The time that one more command must have left. */
-  private long neededNanos(long lag) {
-    return DECISION_NANOS + (long) (RESERVE * (lag + (commands + 1) * cost.nanos()));
-  }
-
   /** How many more commands may enter the log, unless they are large. */
   public long room() {
-    return bytes < limits.bytes() ? limits.commands() - commands : 0;
+    return bytes < last.bytes() ? last.commands() - commands : 0;
   }
 
   /** The largest backlog of the quickest replica, if all have the same memory. */
@@ -91,9 +121,42 @@ public final class Throttle {
     return replicas.getAsInt() * (mostBytes() + maxCommand);
   }
 
-  /** Whether the state machine would probably reach a new command only after that deadline. */
-  public boolean isTooLate(long deadlineNanos) {
-    return deadlineNanos - limits.earliestDeadline() < 0 && cause().isPresent();
+  /**
+   * Whether the state machine would probably reach a new command only when its caller has gone. The
+   * reserve takes at most half of the caller's time, so an idle machine takes each fresh command.
+   */
+  public boolean isTooLate(Deadline deadline, long nanosUntilCallerCloses) {
+    if (!isFull()) {
+      return false;
+    }
+    long needed = Math.min(DECISION_NANOS + RESERVE * (last.waitNanos() + last.costNanos()),
+        Math.max((deadline.end() - deadline.since()) / 2, 2 * last.waitNanos()));
+    return deadline.end() - last.now() < needed || !endsWithin(nanosUntilCallerCloses);
+  }
+
+  /** Whether the state machine is what limits the commands, so that their order matters. */
+  public boolean isFull() {
+    return last.load() == Load.FULL;
+  }
+
+  /** Whether this node closes before it would probably have the outcome of a new command. */
+  public boolean isClosed() {
+    return isClosing() && !endsWithin(closesAt.getAsLong() - last.now());
+  }
+
+  private boolean endsWithin(long nanos) {
+    return DECISION_NANOS + 2 * last.waitNanos() + last.costNanos() <= nanos;
+  }
+
+  /**
+   * Whether requests wait here only for their turn, and would do so at any replica.
+   *
+   * @param peerKeepsUp whether another replica has no notable backlog
+   */
+  public boolean isWorkingOff(BooleanSupplier peerKeepsUp) {
+    long lag = calls.lagNanos();
+    return lag > 0 && load(lag) == Load.FULL
+        && (lag < MachineReports.NOTABLE_NANOS || !peerKeepsUp.getAsBoolean());
   }
 
   public void entered(int size) {
@@ -119,11 +182,11 @@ public final class Throttle {
 
   /** Why requests are late, if the state machine of this node is the cause. */
   public Optional<String> cause() {
-    if (calls.lagNanos() >= MachineReports.NOTABLE_NANOS) {
+    long lag = calls.lagNanos();
+    if (lag >= MachineReports.NOTABLE_NANOS) {
       return Optional.of(calls.describeLag());
     }
-    boolean usesHalfOfShare = 2 * Math.max(1, start.peak()) >= share();
-    return !usesHalfOfShare ? Optional.empty()
+    return load(lag) == Load.LIGHT ? Optional.empty()
         : Optional.of("the state machine of this node applies only "
             + Math.round(Duration.ofSeconds(1).toNanos() / cost.nanos()) + " commands a second");
   }

@@ -75,7 +75,8 @@ public final class Admission {
     /** Then all of its commands have timed out. */
     @Override
     protected OptionalLong deadline() {
-      return OptionalLong.of(waiting.get(waiting.size() - 1).deadlineNanos);
+      return waiting.stream().mapToLong(each -> each.deadline.keptUntil())
+          .reduce((one, other) -> one - other > 0 ? one : other);
     }
 
     @Override

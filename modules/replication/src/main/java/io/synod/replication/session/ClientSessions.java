@@ -1,15 +1,20 @@
 package io.synod.replication.session;
 
+import io.synod.api.model.Invariant;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
-import java.util.ArrayList;
+import io.synod.replication.machine.Deadline;
+import io.synod.replication.machine.Throttle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /**
  * The sessions of the clients that are connected to this node, with their unfinished commands. If a
@@ -73,14 +78,22 @@ public final class ClientSessions {
     void count() {
       waitingBytes += pendingCommands.bytes() - countedBytes;
       countedBytes = pendingCommands.bytes();
+      Invariant.atLeast(waiting, pendingCommands.size(), "waiting commands of all clients");
+      Invariant.atLeast(waitingBytes, countedBytes, "waiting bytes of all clients");
     }
 
     @Override
     public void timedOut(long sequence, boolean sent) {
       if (attached.get(session) == this) {
         forget(this); // all later commands wait for this one; the client must try another node
-        listener.refused(sequence, !sent && intake.throttle().cause().isPresent());
+        Throttle throttle = intake.throttle();
+        listener.refused(sequence, !sent && !throttle.isClosing() && throttle.cause().isPresent());
       }
+    }
+
+    @Override
+    public long nanosUntilClose() {
+      return listener instanceof TimedCaller caller ? caller.nanosUntilClose() : Long.MAX_VALUE;
     }
   }
 
@@ -91,7 +104,7 @@ public final class ClientSessions {
     this.maxWaitingBytes = context.settings().get(ReplicationSettings.MAX_WAITING_BYTES);
   }
 
-  public void submit(Run run, long deadlineNanos, SessionListener listener) {
+  public void submit(Run run, Deadline deadline, SessionListener listener) {
     Attached client = attach(run, listener);
     client.withdraws &= !client.pendingCommands.isEmpty();
     for (int i = 0; i < run.commands().size(); i++) {
@@ -107,7 +120,7 @@ public final class ClientSessions {
       if (!answeredFromTable(client, sequence)) {
         byte[] command = run.commands().get(i);
         client.add(intake.admission().of(
-            new Pending(sequence, run.answered(), command, deadlineNanos, client), command));
+            new Pending(sequence, run.answered(), command, deadline, client), command));
       }
     }
     if (intake.forwarder().open() && !isQueueing) {
@@ -117,7 +130,7 @@ public final class ClientSessions {
 
   /** Replaces the waiting commands of the session. A leader with a full disk never takes them. */
   public void withdraw(
-      long session, long sequence, long answered, long deadlineNanos, SessionListener listener) {
+      long session, long sequence, long answered, Deadline deadline, SessionListener listener) {
     Optional.ofNullable(attached.get(session)).ifPresent(this::forget);
     if (waiting >= maxWaiting) {
       listener.refused(sequence, true);
@@ -127,7 +140,7 @@ public final class ClientSessions {
     client.withdraws = true;
     if (!answeredFromTable(client, sequence)) {
       client.add(
-          new Pending(sequence, answered, new byte[0], deadlineNanos, client).withdraw(session));
+          new Pending(sequence, answered, new byte[0], deadline, client).withdraw(session));
       client.pendingCommands.sendPending();
     }
   }
@@ -223,40 +236,35 @@ public final class ClientSessions {
     }
   }
 
-  /** Those who have waited longest get the room in the log first. */
-  public void sendPending() {
-    isQueueing = false;
+  /** The commands that have waited longest get the room in the log, also those of {@code own}. */
+  public void sendPending(Optional<PendingCommands> own) {
     if (waiting == 0) {
+      own.ifPresent(PendingCommands::sendPending);
+      isQueueing = own.isPresent() && own.get().hasUnsent();
       return;
     }
-    for (PendingCommands commands : withUnsent()) {
-      commands.sendPending();
-      isQueueing |= commands.hasUnsent();
-    }
-  }
-
-  /** The same for those whose next command has an earlier deadline. */
-  public void sendBefore(long deadlineNanos) {
-    for (PendingCommands commands : withUnsent()) {
-      if (commands.firstUnsentDeadline() - deadlineNanos < 0) {
-        commands.sendPending();
-      }
-    }
-  }
-
-  private List<PendingCommands> withUnsent() {
-    List<PendingCommands> found = new ArrayList<>();
+    Queue<PendingCommands> queue =
+        new PriorityQueue<>((a, b) -> Long.signum(a.firstUnsentSince() - b.firstUnsentSince()));
+    own.ifPresent(queue::add);
     for (Attached client : attached.values()) {
       if (client.pendingCommands.hasUnsent()) {
-        found.add(client.pendingCommands);
+        queue.add(client.pendingCommands);
       }
     }
-    found.sort((a, b) -> Long.signum(a.firstUnsentDeadline() - b.firstUnsentDeadline()));
-    return found;
+    isQueueing = false;
+    while (!queue.isEmpty()) {
+      PendingCommands oldest = queue.remove();
+      if (oldest.sendUpTo(queue.isEmpty()
+          ? OptionalLong.empty() : OptionalLong.of(queue.element().firstUnsentSince()))) {
+        queue.add(oldest);
+      } else {
+        isQueueing |= oldest.hasUnsent();
+      }
+    }
   }
 
   public void sendAgain() {
-    for (Attached client : attached.values()) {
+    for (Attached client : List.copyOf(attached.values())) {
       client.pendingCommands.rewind();
       client.pendingCommands.sendPending();
     }

@@ -6,6 +6,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.replication.KeepAlive;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.machine.Deadline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,8 +32,8 @@ public final class OwnSession {
   private final long maxWaitingBytes;
   private long number = NO_SESSION;
   private boolean opening;
-  /** Commands that arrive together share it. */
-  private OptionalLong deadline = OptionalLong.empty();
+  /** Commands that arrive together read the clock once. */
+  private OptionalLong arrival = OptionalLong.empty();
 
   public OwnSession(
       NodeContext context, AppliedSessions sessions, PendingSessions openings, Intake intake) {
@@ -82,19 +83,17 @@ public final class OwnSession {
   }
 
   private Pending unnumbered(byte[] command, Consumer<Outcome> then) {
-    deadline = deadline.isPresent() ? deadline : OptionalLong.of(deadline());
+    arrival = arrival.isPresent() ? arrival : OptionalLong.of(context.clock().nanos());
+    Deadline deadline = TimedCaller.deadline(then, arrival.getAsLong(), requestTimeoutNanos);
     return intake.admission().of(
-        new Pending(0, 0, command, deadline.getAsLong(), new Waiter(then, intake)), command);
-  }
-
-  private long deadline() {
-    return context.clock().nanos() + requestTimeoutNanos;
+        new Pending(0, 0, command, deadline, new Waiter(then, intake)), command);
   }
 
   private void openIfNeeded() {
     if (number == NO_SESSION && commands.hasUnsent() && !opening) {
       opening = true;
-      openings.open(context.random().nextLong(), deadline(), opened -> {
+      long deadline = context.clock().nanos() + requestTimeoutNanos;
+      openings.open(context.random().nextLong(), deadline, opened -> {
         opening = false;
         number = opened;
         openIfNeeded(); // after a time-out there is no session yet
@@ -104,32 +103,25 @@ public final class OwnSession {
 
   /** After a turn. */
   public void timeHasPassed() {
-    deadline = OptionalLong.empty();
+    arrival = OptionalLong.empty();
   }
 
-  public OptionalLong firstUnsentDeadline() {
-    return commands.hasUnsent()
-        ? OptionalLong.of(commands.firstUnsentDeadline()) : OptionalLong.empty();
-  }
-
-  public void sendPending() {
+  /** Its commands, if some are unsent and have an open session. Otherwise it may request one. */
+  public Optional<PendingCommands> readyToSend() {
     if (!commands.hasUnsent()) {
-      return;
+      return Optional.empty();
     }
     if (number != NO_SESSION
         && sessions.now().filter(table -> table.get(number) == null).isPresent()) {
       expired(number);
     }
-    if (number == NO_SESSION) {
-      openIfNeeded();
-    } else {
-      commands.sendPending();
-    }
+    openIfNeeded();
+    return number == NO_SESSION ? Optional.empty() : Optional.of(commands);
   }
 
   public void sendAgain() {
     commands.rewind();
-    sendPending();
+    readyToSend().ifPresent(PendingCommands::sendPending);
   }
 
   public void keepAlive(KeepAlive entries) {
@@ -164,7 +156,7 @@ public final class OwnSession {
 
   /** The node stops, so a command that has not entered the log never will. */
   public void rejectUnsent() {
-    commands.rejectUnsent(new Outcome.Rejected(Reason.CLOSED, "the node is stopped"));
+    commands.rejectUnsent();
   }
 
   public long waitingBytes() {

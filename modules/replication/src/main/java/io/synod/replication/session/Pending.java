@@ -1,6 +1,7 @@
 package io.synod.replication.session;
 
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Deadline;
 import java.util.Arrays;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Arrays;
  */
 final class Pending {
   final int size;
-  final long deadlineNanos;
+  final Deadline deadline;
   Stage stage = Stage.ADMITTED;
   long sequence;
   /** The client has all results below this sequence. */
@@ -34,19 +35,24 @@ final class Pending {
     WITHDRAWN
   }
 
-  Pending(long sequence, long answered, byte[] payload, long deadlineNanos,
+  Pending(long sequence, long answered, byte[] payload, Deadline deadline,
       PendingCommands.Waiter waiter) {
     this.sequence = sequence;
     this.answered = answered;
     this.payload = payload;
     this.size = LogEntry.COMMAND_HEADER + payload.length;
-    this.deadlineNanos = deadlineNanos;
+    this.deadline = deadline;
     this.waiter = waiter;
   }
 
   Pending by(PendingCommands.Route other) {
     route = other;
     return this;
+  }
+
+  /** Whether this node has put neither the command nor its withdrawal into the log. */
+  boolean isOutside() {
+    return stage == Stage.NEW || stage == Stage.ADMITTED;
   }
 
   void admitted(byte[] bytes) {
@@ -78,7 +84,7 @@ final class Pending {
   /** The same command for another session of this node. */
   Pending unnumbered() {
     return new Pending(0, 0, entry == null ? payload
-        : Arrays.copyOfRange(entry, LogEntry.COMMAND_HEADER, entry.length), deadlineNanos, waiter)
+        : Arrays.copyOfRange(entry, LogEntry.COMMAND_HEADER, entry.length), deadline, waiter)
         .by(route);
   }
 }

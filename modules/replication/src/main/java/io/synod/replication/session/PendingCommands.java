@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
  * CommandRun}. If sent commands are not decided for some time, all of them are sent again.
  */
 public final class PendingCommands {
+  private static final Outcome STOPPING =
+      new Outcome.Rejected(Outcome.Rejected.Reason.CLOSED, "the node is stopped");
+
   private final ArrayDeque<Pending> sent = new ArrayDeque<>();
   private final ArrayDeque<Pending> unsent = new ArrayDeque<>();
   private final LongSupplier session;
@@ -45,6 +49,11 @@ public final class PendingCommands {
      * There was no answer in time; {@code sent} tells whether the command may still take effect.
      */
     void timedOut(long sequence, boolean sent);
+
+    /** {@link Long#MAX_VALUE} unless the caller's client is closing. */
+    default long nanosUntilClose() {
+      return Long.MAX_VALUE;
+    }
   }
 
   /** The way of a command that does not go to whichever node leads. */
@@ -86,8 +95,8 @@ public final class PendingCommands {
   }
 
   /** Sessions get the room in the log in the order of this time. There must be such a command. */
-  long firstUnsentDeadline() {
-    return unsent.element().deadlineNanos;
+  long firstUnsentSince() {
+    return unsent.element().deadline.since();
   }
 
   /** For a client's session: the sequence that the next command must have. */
@@ -125,26 +134,50 @@ public final class PendingCommands {
 
   /** Sends the waiting commands in order, as long as the leader accepts them. */
   void sendPending() {
+    sendUpTo(OptionalLong.empty());
+  }
+
+  /**
+   * The same, but under overload only those that were made up to {@code othersSince}, when the
+   * oldest one of another session was. Returns whether it has stopped for that reason.
+   */
+  boolean sendUpTo(OptionalLong othersSince) {
     if (!unsent.isEmpty()) {
       intake.throttle().review();
     }
-    while (!unsent.isEmpty() && mayEnter(unsent.peek())) {
-      Pending pending = unsent.peek();
-      if (pending.stage == Stage.ADMITTED && !enter(pending)) {
+    boolean yields = false;
+    while (!unsent.isEmpty()) {
+      Pending first = unsent.peek();
+      if (first.isOutside() && intake.throttle().isClosed()) {
+        turnAway();
+        break;
+      } else if (first.stage == Stage.ADMITTED && isTooLate(first) && giveUp(first)) {
         continue;
+      } else if (first.stage == Stage.ADMITTED && mayEnter(first)) {
+        yields = isAfter(first, othersSince);
+        if (!yields) {
+          markEntered(first);
+        }
       }
-      if (!sendFrom(pending)) {
+      if (first.isOutside() || !sendFrom(first, othersSince)) {
         break;
       }
     }
     if (!sent.isEmpty()) {
       retransmission.start();
     }
+    return yields;
+  }
+
+  /** A quick state machine gains more from long runs than its callers from an exact order. */
+  private boolean isAfter(Pending pending, OptionalLong othersSince) {
+    return othersSince.isPresent() && intake.throttle().isFull()
+        && pending.deadline.since() - othersSince.getAsLong() > 0;
   }
 
   /** The others of a run enter only if it is accepted, so that they can still be rejected. */
-  private boolean sendFrom(Pending first) {
-    List<byte[]> run = unsent.size() > 1 ? nextRun() : List.of();
+  private boolean sendFrom(Pending first, OptionalLong othersSince) {
+    List<byte[]> run = unsent.size() > 1 ? nextRun(othersSince) : List.of();
     byte[] entry = run.size() < 2 ? first.alone(session.getAsLong())
         : CommandRun.of(session.getAsLong(), first.sequence, first.answered, run);
     if (first.route == null ? !intake.forwarder().offer(entry) : !first.route.send(entry)) {
@@ -167,7 +200,7 @@ public final class PendingCommands {
    * The payloads of as many of the first unsent commands as may share an entry. A run is repeated
    * as it was, so that the leader knows the copy by its bytes.
    */
-  private List<byte[]> nextRun() {
+  private List<byte[]> nextRun(OptionalLong othersSince) {
     RunLimit limit = intake.runLimit();
     int most = Math.min(unsent.size(), limit.commands());
     List<byte[]> run = new ArrayList<>(most);
@@ -177,7 +210,7 @@ public final class PendingCommands {
     for (Pending next : unsent) {
       byte[] payload = next.lastOfEntry == lastOfEntry ? next.forRun() : null;
       boolean mayGo = next.stage == Stage.ENTERED || next.stage == Stage.ADMITTED && room-- > 0
-          && !intake.throttle().isTooLate(next.deadlineNanos);
+          && !intake.throttle().isClosed() && !isTooLate(next) && !isAfter(next, othersSince);
       if (payload == null || !mayGo || run.size() == most
           || size + CommandRun.sizeOf(payload) > limit.bytes()) {
         break;
@@ -189,25 +222,40 @@ public final class PendingCommands {
   }
 
   private boolean mayEnter(Pending pending) {
-    return pending.stage == Stage.ADMITTED
-        ? intake.throttle().room() > 0 && (pending.route == null || pending.route.isOpen())
-        : pending.stage != Stage.NEW;
+    return intake.throttle().room() > 0 && (pending.route == null || pending.route.isOpen());
   }
 
-  /** Returns false if it has rejected and removed the command, which is the first unsent one. */
-  private boolean enter(Pending pending) {
-    boolean isLate = intake.throttle().isTooLate(pending.deadlineNanos);
-    if (isLate && pending.sequence == 0) {
-      unsent.remove();
-      removed(pending);
-      timeOut(pending);
-      return false;
-    } else if (isLate && Feature.WITHDRAWALS.isIn(intake.level().getAsInt())) {
-      pending.withdraw(session.getAsLong()).stage = Stage.WITHDRAWN;
+  private boolean isTooLate(Pending pending) {
+    return intake.throttle().isTooLate(pending.deadline,
+        pending.waiter == null ? Long.MAX_VALUE : pending.waiter.nanosUntilClose());
+  }
+
+  /**
+   * Rejects the first unsent command. Another node may have a copy of a client's command, so the
+   * log must decide about that one. Returns false if the log cannot do so yet.
+   */
+  private boolean giveUp(Pending first) {
+    if (first.sequence == 0) {
+      removed(unsent.remove());
+      timeOut(first);
+    } else if (Feature.WITHDRAWALS.isIn(intake.level().getAsInt())) {
+      first.withdraw(session.getAsLong()).stage = Stage.WITHDRAWN;
     } else {
-      markEntered(pending);
+      return false;
     }
     return true;
+  }
+
+  /**
+   * The node closes, and no further command enters. A client is sent to another node when it has
+   * the outcomes of those that have entered, because it leaves the connection at once.
+   */
+  private void turnAway() {
+    if (unsent.element().sequence == 0) {
+      rejectUnsent();
+    } else if (sent.isEmpty()) {
+      timeOut(unsent.element());
+    }
   }
 
   private void markEntered(Pending pending) {
@@ -277,7 +325,7 @@ public final class PendingCommands {
   void expireDeadlines(long now) {
     List<Pending> late = new ArrayList<>();
     for (Pending pending : sent) {
-      if (pending.deadlineNanos - now > 0) {
+      if (pending.deadline.keptUntil() - now > 0) {
         break;
       }
       late.add(pending);
@@ -285,7 +333,7 @@ public final class PendingCommands {
     Iterator<Pending> waiting = unsent.iterator();
     while (waiting.hasNext()) {
       Pending pending = waiting.next();
-      if (pending.deadlineNanos - now > 0) {
+      if (pending.deadline.keptUntil() - now > 0) {
         break;
       }
       late.add(pending);
@@ -328,12 +376,12 @@ public final class PendingCommands {
   }
 
   /** The node stops. Rejects the commands of its own session that have not entered the log. */
-  void rejectUnsent(Outcome rejection) {
+  void rejectUnsent() {
     List<Pending> all = unsent.stream().filter(pending -> pending.sequence == 0).toList();
     for (int i = 0; i < all.size(); i++) {
       removed(unsent.removeLast()); // commands get their numbers in order
     }
-    all.forEach(pending -> pending.waiter.answered(0, rejection));
+    all.forEach(pending -> pending.waiter.answered(0, STOPPING));
   }
 
   /** Whether a caller waits for a command. */

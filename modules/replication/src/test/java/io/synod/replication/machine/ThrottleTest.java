@@ -3,6 +3,7 @@ package io.synod.replication.machine;
 import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.message.CallerTime;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.testkit.fake.LayerHarness;
@@ -78,7 +79,53 @@ class ThrottleTest {
     fill();
     throttle.review();
 
-    assertThat(throttle.isTooLate(harness.nanos() + Duration.ofMillis(400).toNanos())).isTrue();
-    assertThat(throttle.isTooLate(harness.nanos() + Duration.ofSeconds(5).toNanos())).isFalse();
+    assertThat(isTooLate(10_000, 9_600)).isTrue();
+    assertThat(isTooLate(10_000, 5_000)).isFalse();
+    assertThat(isTooLate(400, 0)).as("a fresh command of an impatient caller").isTrue();
+  }
+
+  private boolean isTooLate(long timeoutMillis, long usedMillis) {
+    return throttle.isTooLate(
+        Deadline.of(new CallerTime.Limit(timeoutMillis, usedMillis), harness.nanos(), 0),
+        Long.MAX_VALUE);
+  }
+
+  @Test
+  void anIdleMachineTakesAFreshCommandHoweverShortItsTimeOut() {
+    fillAndAnswer(Duration.ofSeconds(1));
+    throttle.review();
+
+    assertThat(isTooLate(100, 0)).isFalse();
+    assertThat(isTooLate(100, 60)).isTrue();
+  }
+
+  @Test
+  void aClosingNodeTakesOnlyWhatItCanAwait() {
+    fillAndAnswer(Duration.ofSeconds(1));
+    throttle.closeAt(harness.nanos() + Duration.ofSeconds(3).toNanos());
+    throttle.review();
+    assertThat(throttle.isClosed()).isFalse();
+
+    harness.advance(2_000);
+    throttle.closeAt(harness.nanos() + Duration.ofSeconds(3).toNanos());
+    throttle.review();
+    assertThat(throttle.isClosed()).isTrue();
+  }
+
+  @Test
+  void requestsOnlyWaitForTheirTurnWhileTheMachineMovesAndNoPeerIsQuicker() {
+    fillAndAnswer(Duration.ofMillis(10));
+    assertThat(throttle.isWorkingOff(() -> false)).as("idle").isFalse();
+
+    calls.decided(at(1));
+    harness.advance(100);
+    assertThat(throttle.isWorkingOff(() -> true)).isTrue();
+
+    harness.advance(900);
+    assertThat(throttle.isWorkingOff(() -> false)).isTrue();
+    assertThat(throttle.isWorkingOff(() -> true)).as("a peer keeps up").isFalse();
+
+    harness.advance(1_000);
+    assertThat(throttle.isWorkingOff(() -> false)).as("it may hang").isFalse();
   }
 }

@@ -9,6 +9,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.replication.Machines;
 import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Deadline;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands that wait together share an entry. */
 class CommandRunsTest {
-  private static final long DEADLINE = 1_000_000_000;
+  private static final Deadline DEADLINE = Deadline.after(0, 1_000_000_000);
 
   private final LayerHarness harness = new LayerHarness();
   private final List<List<Long>> entries = new ArrayList<>();
@@ -108,7 +109,7 @@ class CommandRunsTest {
   @Test
   void theLaterCommandsOfARefusedRunCanStillBeRejected() {
     isFull = true;
-    send(1, 1, 1).expireDeadlines(DEADLINE);
+    send(1, 1, 1).expireDeadlines(DEADLINE.end());
 
     assertThat(timedOutAfterSending).containsExactly(true, false, false);
   }

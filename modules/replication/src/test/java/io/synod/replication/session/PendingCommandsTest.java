@@ -10,6 +10,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.replication.Machines;
 import io.synod.replication.log.LogEntry;
+import io.synod.replication.machine.Deadline;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.nio.ByteBuffer;
@@ -26,8 +27,9 @@ class PendingCommandsTest {
   private final List<String> reported = new ArrayList<>();
   private int room = Integer.MAX_VALUE;
   private long session = 4;
-  private final PendingCommands pendingCommands = new PendingCommands(() -> session, 1,
-      Machines.intake(harness.context(Settings.DEFAULTS), new Leader(), harness));
+  private final Intake intake =
+      Machines.intake(harness.context(Settings.DEFAULTS), new Leader(), harness);
+  private final PendingCommands pendingCommands = new PendingCommands(() -> session, 1, intake);
 
   private final class Leader extends ForwardingBroadcast {
     Leader() {
@@ -62,13 +64,13 @@ class PendingCommandsTest {
   }
 
   private void add(long sequence, String tag, long deadlineMillis) {
-    long deadline = deadlineMillis * 1_000_000;
+    Deadline deadline = Deadline.after(0, deadlineMillis * 1_000_000);
     pendingCommands.add(
         new Pending(sequence, 0, bytes(tag), deadline, new PendingCommands.Waiter() {
       @Override
       public void answered(long number, Outcome outcome) {
-        reported.add(tag + " applied as " + number + " at "
-            + ((Outcome.Applied) outcome).instance());
+        reported.add(outcome instanceof Outcome.Rejected no ? tag + " " + no.reason()
+            : tag + " applied as " + number + " at " + ((Outcome.Applied) outcome).instance());
       }
 
       @Override
@@ -93,6 +95,22 @@ class PendingCommandsTest {
     add("a", 1000);
     add("b", 1000);
     add("c", 1000);
+  }
+
+  @Test
+  void aClosingNodeRejectsWhatItCannotAwaitAndKeepsWhatHasEntered() {
+    intake.throttle().applied(1, 600_000_000);
+    intake.throttle().closeAt(harness.nanos() + 2_000_000_000L);
+    add("a", 10_000);
+    add("b", 10_000);
+    add("c", 10_000);
+
+    pendingCommands.sendPending();
+    pendingCommands.sendPending();
+
+    assertThat(sent).containsExactly("4/1 answered<1 a");
+    assertThat(reported).containsExactly("b CLOSED", "c CLOSED");
+    assertThat(pendingCommands.size()).isEqualTo(1);
   }
 
   @Test

@@ -39,7 +39,8 @@ public final class GatewayLoop implements LoopQueue {
         new CommandCheck(replica.core().replication().calls(), replica.layers().machine()),
         node -> false);
     ClientGuide guide = new ClientGuide(context.self(), replica.layers().configurations(),
-        replica.core().report()::status, random.nextBoolean(), context.clock()::nanos);
+        replica.core().report()::status, replica.core().replication()::isWorkingOff,
+        random.nextBoolean(), context.clock()::nanos);
     return new ClientGateway(context.self(), "simulated", new GatewayLoop(turns), machine, limits,
         guide, context.clock()::nanos,
         new ClientGateway.Reports(context.log(), new Traffic(), CommandSampler.OFF));
