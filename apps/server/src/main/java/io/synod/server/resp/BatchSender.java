@@ -1,9 +1,11 @@
 package io.synod.server.resp;
 
+import io.synod.api.message.CallerTime;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.runtime.node.TimedCommands;
 import io.synod.server.kv.CommandBatch;
 import io.synod.server.kv.Reply;
 import java.util.function.Consumer;
@@ -106,7 +108,8 @@ final class BatchSender {
     atNode = true;
     byte[] encoded = next.batch.encode(next.room);
     if (next.batch.writes()) {
-      writes.submit(service.node(), encoded,
+      CallerTime.Limit limit = next.batch.limit(config.timeoutNanos(), System.nanoTime());
+      writes.submit(service.node(), new TimedCommands.Command(encoded, limit),
           (outcome, failure) -> connection.execute(() -> submitted(next, outcome, failure)));
     } else {
       service.node().read(next.mode, seen, encoded).whenComplete(

@@ -1,5 +1,8 @@
 package io.synod.server.resp;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.synod.api.message.CallerTime;
 import io.synod.server.kv.CommandBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +50,13 @@ final class RequestBatch {
   /** Encodes the batch for a result of at most {@code room} bytes. */
   byte[] encode(long room) {
     return CommandBatch.encode(room, new ArrayList<>(commands));
+  }
+
+  /** The whole batch times out with its first command. */
+  CallerTime.Limit limit(long timeoutNanos, long now) {
+    PendingReply first = slots.element();
+    return new CallerTime.Limit(NANOSECONDS.toMillis(timeoutNanos + first.extraNanos()),
+        NANOSECONDS.toMillis(now - first.since()));
   }
 
   boolean startsWith(PendingReply reply) {

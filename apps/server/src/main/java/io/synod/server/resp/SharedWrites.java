@@ -2,6 +2,7 @@ package io.synod.server.resp;
 
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
+import io.synod.runtime.node.TimedCommands;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -17,14 +18,14 @@ final class SharedWrites {
   private final Executor loop;
   private IdentityHashMap<Node, List<Write>> waiting = new IdentityHashMap<>(1);
 
-  private record Write(byte[] command, BiConsumer<Outcome, Throwable> then) {}
+  private record Write(TimedCommands.Command command, BiConsumer<Outcome, Throwable> then) {}
 
   SharedWrites(Executor loop) {
     this.loop = loop;
   }
 
   /** {@code then} is called on any thread. */
-  void submit(Node node, byte[] command, BiConsumer<Outcome, Throwable> then) {
+  void submit(Node node, TimedCommands.Command command, BiConsumer<Outcome, Throwable> then) {
     if (waiting.isEmpty()) {
       loop.execute(this::submitWaiting); // tasks run after the connections are read
     }
@@ -39,7 +40,7 @@ final class SharedWrites {
 
   private static void submitAll(Node node, List<Write> writes) {
     List<CompletionStage<Outcome>> stages =
-        node.submitAll(writes.stream().map(Write::command).toList());
+        TimedCommands.submit(node, writes.stream().map(Write::command).toList());
     for (int i = 0; i < writes.size(); i++) {
       stages.get(i).whenComplete(writes.get(i).then());
     }

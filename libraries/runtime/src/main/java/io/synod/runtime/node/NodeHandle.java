@@ -7,6 +7,7 @@ import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.message.CallerTime;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -57,7 +58,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Passes the calls of the embedding program to the loop of a node. */
-final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
+final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit, TimedCommands {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final String TOO_MANY = "too many requests wait for this node";
 
@@ -110,7 +111,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
 
   private CompletionStage<Outcome> submit(
       byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
-    CompletionStage<Outcome> stage = add(command, way);
+    CompletionStage<Outcome> stage = add(command, way, Optional.empty());
     requests.wakeForCommand();
     return stage;
   }
@@ -124,18 +125,29 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit {
   @Override
   public List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
     try {
-      return commands.stream().map(command -> add(command, toAnyLeader)).toList();
+      return commands.stream().map(command -> add(command, toAnyLeader, Optional.empty())).toList();
     } finally {
       loop.wake();
     }
   }
 
-  private CompletionStage<Outcome> add(byte[] command, BiConsumer<byte[], Consumer<Outcome>> way) {
+  @Override
+  public List<CompletionStage<Outcome>> submitTimed(List<Command> commands) {
+    try {
+      return commands.stream()
+          .map(command -> add(command.bytes(), toAnyLeader, Optional.of(command.limit()))).toList();
+    } finally {
+      loop.wake();
+    }
+  }
+
+  private CompletionStage<Outcome> add(byte[] command, BiConsumer<byte[], Consumer<Outcome>> way,
+      Optional<CallerTime.Limit> limit) {
     Optional<Outcome> refusal = requests.refusalOfCommand(command.length);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(machine.counted(refusal.get()));
     }
-    SubmitRequest request = new SubmitRequest(machine, command.clone(), way);
+    SubmitRequest request = new SubmitRequest(machine, command.clone(), way, limit);
     machine.measurements().submitted(request);
     if (!loop.offerQuietly(request, requests.queueBytes())) {
       machine.measurements().dropped(request);

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The {@link Node} of a replica in a host. It stays valid while the replica is unloaded. */
-final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit {
+final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, TimedCommands {
   private final ReplicaLine line;
   private final ClusterAccess group;
   private final NodeResources ofHost;
@@ -60,6 +60,12 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit {
   public List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
     return line.ifLoaded(node -> node.submitAll(commands))
         .orElseGet(() -> Node.super.submitAll(commands));
+  }
+
+  @Override
+  public List<CompletionStage<Outcome>> submitTimed(List<Command> commands) {
+    return line.ifLoaded(node -> node.submitTimed(commands))
+        .orElseGet(() -> commands.stream().map(command -> submit(command.bytes())).toList());
   }
 
   @Override
