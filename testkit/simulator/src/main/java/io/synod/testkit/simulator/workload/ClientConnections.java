@@ -173,6 +173,10 @@ final class ClientConnections implements ClientTransport {
         if (message.content() instanceof ClientMessage.Refusal refusal
             && refusal.kind() == ClientMessage.Refusal.Kind.SESSION_EXPIRED) {
           workload.sessionExpired();
+        } else if (message.content() instanceof ClientMessage.Refusal refusal
+            && refusal.kind() == ClientMessage.Refusal.Kind.OVERLOADED
+            && !refusal.reason().startsWith("too many commands wait")) {
+          workload.gatewayWasFull();
         }
         listener.onMessage(withinGeneration(changed(message, workload.parts().answers())));
       }

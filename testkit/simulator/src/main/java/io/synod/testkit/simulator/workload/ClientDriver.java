@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Runs the {@link ClientEngine} of the shipped client as events, with settings from the seed. */
 final class ClientDriver {
@@ -27,13 +28,19 @@ final class ClientDriver {
   private final Deque<Runnable> callbacks = new ArrayDeque<>();
 
   private long alarm = Long.MAX_VALUE;
+  private boolean hasEnded;
 
   ClientDriver(Workload workload, EventSimulator simulator, String name) {
+    this(workload, simulator, name, ClientDriver::drawSettings);
+  }
+
+  ClientDriver(Workload workload, EventSimulator simulator, String name,
+      Function<SeededRandom, Settings> settings) {
     this.simulator = simulator;
     this.name = name;
     SeededRandom random = simulator.stream("library of " + name);
     // Its clock leaves out idle periods, in which a real client would have got answers to pings.
-    this.engine = new ClientEngine(workload.routes().addresses(), drawSettings(random),
+    this.engine = new ClientEngine(workload.routes().addresses(), settings.apply(random),
         new ClientConnections(workload, simulator, random, this::run), new ClientEngine.Driver(
             simulator::runningNanos, random, () -> {}, ClientDriver::complete, line -> {}));
     this.requests = engine.requests(workload.routes().group().map(GroupId::name));
@@ -62,6 +69,12 @@ final class ClientDriver {
     });
   }
 
+  /** Closes the client at once. */
+  void end() {
+    hasEnded = true;
+    run(engine::end);
+  }
+
   /** Requests are made within {@link #run}. */
   ClientRequests requests() {
     return requests;
@@ -75,7 +88,7 @@ final class ClientDriver {
   void run(Runnable event) {
     try {
       event.run();
-      while (engine.hasEvents() || !callbacks.isEmpty()) {
+      while (!hasEnded && engine.hasEvents() || !callbacks.isEmpty()) {
         if (callbacks.isEmpty()) {
           turn();
         } else {
@@ -94,7 +107,7 @@ final class ClientDriver {
     if (next < alarm) {
       alarm = next;
       simulator.after(next - now, () -> {
-        if (alarm == next) {
+        if (alarm == next && !hasEnded) {
           alarm = Long.MAX_VALUE;
           run(this::turn);
         }

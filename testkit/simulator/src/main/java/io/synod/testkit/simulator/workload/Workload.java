@@ -8,6 +8,7 @@ import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,7 @@ public final class Workload {
   private final Observer observer;
   private final List<ClientProgram> clients = new ArrayList<>();
   private final List<LocalSubmitter> submitters = new ArrayList<>();
+  private final EventSimulator simulator;
   private final RawClient raw;
   private final ClientRoutes routes;
   private final ClientParts parts;
@@ -28,6 +30,7 @@ public final class Workload {
   private long commands;
   private long reads;
   private long expiredSessions;
+  private long refusalsOfFullGateways;
   private boolean idle;
   private boolean finishing;
 
@@ -40,6 +43,7 @@ public final class Workload {
   public Workload(EventSimulator simulator, Observer observer, List<? extends Endpoint> nodes,
       Application application, Load load, ClientRoutes routes) {
     this.name = routes.group().map(group -> group + " ").orElse("");
+    this.simulator = simulator;
     this.routes = routes;
     this.parts = ClientParts.of(load.alteration());
     this.observer = observer;
@@ -93,6 +97,11 @@ public final class Workload {
     return submitters.get(node);
   }
 
+  /** Further clients with that request time-out. Once in a run. */
+  public Crowd crowd(int count, Duration timeout) {
+    return new Crowd(this, simulator, count, timeout);
+  }
+
   /** How many commands of the programs at the nodes were applied and answered. */
   public long acknowledged() {
     return submitters.stream().mapToLong(LocalSubmitter::acknowledged).sum();
@@ -105,6 +114,15 @@ public final class Workload {
 
   void sessionExpired() {
     expiredSessions++;
+  }
+
+  /** How often a gateway has had no memory for a request, so that no replica has seen it. */
+  public long refusalsOfFullGateways() {
+    return refusalsOfFullGateways;
+  }
+
+  void gatewayWasFull() {
+    refusalsOfFullGateways++;
   }
 
   /** Makes a client read at that node under the lease. */
