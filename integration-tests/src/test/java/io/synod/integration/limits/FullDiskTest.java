@@ -162,37 +162,43 @@ class FullDiskTest {
         assertThat(redis.del(keys.get(i))).isOne();
       }
     }
-    await().atMost(ChildProcess.TIMEOUT).until(() -> allHaveReserve()
-        && IntStream.range(0, Cluster.SIZE).allMatch(
-            node -> freeBytes(node) > 12 << 20 && accepts(node)));
+    await().atMost(ChildProcess.TIMEOUT).until(() -> IntStream.range(0, Cluster.SIZE).allMatch(
+        node -> cluster.data(node).toFile().getUsableSpace() > 12 << 20 && accepts(node)));
   }
 
-  private long freeBytes(int node) {
-    return cluster.data(node).toFile().getUsableSpace();
+  /** The data fits, but the log and the overwritten values do not, and they come at full speed. */
+  @Test
+  void aStateOnDiskAtAFullFollowerFreesItsSpaceByItself() throws IOException {
+    int full = cluster.awaitFollower();
+    int leader = cluster.awaitLeader();
+    occupy(full, FILLER - (7 << 20));
+    Random random = new Random(1);
+    byte[] value = new byte[100_000];
+    try (Jedis redis = cluster.redis(leader)) {
+      for (int i = 0; i < 200; i++) {
+        random.nextBytes(value);
+        byte[] key = {(byte) (i % 10)};
+        await().pollDelay(Duration.ZERO).atMost(ChildProcess.TIMEOUT)
+            .ignoreExceptionsInstanceOf(JedisDataException.class)
+            .until(() -> redis.set(key, value) != null);
+      }
+    }
+    await().atMost(Duration.ofMinutes(2)).until(() -> cluster.isReady(full) && accepts(full));
+    assertReads();
   }
 
-  /**
-   * A disk is full below 9 MB. The others go on if only one is, and more writes would then use up
-   * its reserve, which stops that node.
-   */
-  private boolean allHaveReserve() {
-    return IntStream.range(0, Cluster.SIZE).allMatch(node -> freeBytes(node) > 7 << 20);
-  }
-
-  /** Writes until it is refused or a reserve runs low, and returns the number of new keys. */
-  private int fill(Jedis redis, Random random, List<String> keys) {
+  /** Writes until it is refused, and returns the number of new keys. */
+  private static int fill(Jedis redis, Random random, List<String> keys) {
     byte[] value = new byte[50_000];
-    int count = 0;
-    for (; allHaveReserve(); count++) {
+    for (int count = 0; ; count++) {
       String key = "k" + keys.size();
       random.nextBytes(value);
       try {
         redis.set(key.getBytes(StandardCharsets.UTF_8), value);
       } catch (JedisDataException e) {
-        break;
+        return count;
       }
       keys.add(key);
     }
-    return count;
   }
 }

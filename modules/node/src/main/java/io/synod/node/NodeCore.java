@@ -295,7 +295,9 @@ public final class NodeCore implements MessageHandler {
 
   private void onCatchUp(NodeId from, BroadcastMessage message) {
     rebuild.observe(from, message);
-    if (supply.admits(from, message)) {
+    if (message instanceof BroadcastMessage.Decisions all) {
+      peers.disks().fitting(all).ifPresent(some -> layers.broadcast().onMessage(from, some));
+    } else if (supply.admits(from, message)) {
       layers.broadcast().onMessage(from, message);
     }
   }

@@ -13,6 +13,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.register.RoundBasedRegister;
+import io.synod.node.peers.MemberDisks;
 import io.synod.node.peers.Peers;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
@@ -24,6 +25,7 @@ final class RegisterMessages {
   private final RoundBasedConsensus consensus;
   private final TotalOrderBroadcast broadcast;
   private final StoreChecks store;
+  private final MemberDisks disks;
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
   private final ChainMember chain;
@@ -35,6 +37,7 @@ final class RegisterMessages {
     this.consensus = layers.consensus();
     this.broadcast = layers.broadcast();
     this.store = store;
+    this.disks = peers.disks();
     this.votes = new FollowerVoteCounter(layers.context().self(),
         layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
     this.durablePrefix = new DurablePrefix(layers.context(), layers.configurations(),
@@ -48,7 +51,7 @@ final class RegisterMessages {
     if (request instanceof Accept) {
       chain.leave();
     }
-    if (!isBarred()) {
+    if (!isBarred() && (!(request instanceof Accept accept) || hasRoom(from, accept))) {
       answer(from, request);
     }
   }
@@ -56,9 +59,19 @@ final class RegisterMessages {
   /** A 2a counts only if it would also count when its proposer had sent it directly. */
   void onRelayed(NodeId from, RelayedAccept relayed) {
     NodeId proposer = relayed.ballot().proposer();
-    if (!isBarred() && store.accepts(proposer, relayed.accept())) {
+    if (!isBarred() && store.accepts(proposer, relayed.accept())
+        && hasRoom(from, relayed.accept())) {
       chain.pass(from, relayed, accept -> answer(proposer, accept));
     }
+  }
+
+  /** A 2a without room still says how far the log is decided, which starts the catch-up. */
+  private boolean hasRoom(NodeId from, Accept accept) {
+    if (disks.mayVote(accept)) {
+      return true;
+    }
+    broadcast.onDecisions(from, accept.ballot(), accept.decided());
+    return false;
   }
 
   private boolean isBarred() {

@@ -18,6 +18,7 @@ final class FakeProcess implements PeerNetwork, OwnSpace {
   final Map<NodeId, String> incompatible = new TreeMap<>();
   Map<NodeId, PeerAddress> addresses = Map.of();
   DiskState disk = DiskState.GOOD;
+  long roomForLog = Long.MAX_VALUE;
   Optional<String> heap = Optional.empty();
   PassiveAcceptors passives = PassiveAcceptors.NONE;
   Concerns concerns;
@@ -41,6 +42,13 @@ final class FakeProcess implements PeerNetwork, OwnSpace {
   @Override
   public DiskState disk() {
     return disk;
+  }
+
+  @Override
+  public boolean takeForLog(long bytes, boolean isAfterGap) {
+    boolean fits = bytes <= roomForLog && !(isAfterGap && disk == DiskState.FULL);
+    roomForLog -= fits ? bytes : 0;
+    return fits;
   }
 
   @Override

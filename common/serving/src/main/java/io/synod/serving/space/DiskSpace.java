@@ -23,6 +23,7 @@ public final class DiskSpace {
   private static final int SHORT = 2;
   /** The log, as much again in the next snapshot, and what is decided while that is written. */
   private static final int COPIES_OF_LOG = 3;
+  private static final long LITTLE_LOG = 1L << 20;
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final NodeId self;
@@ -34,6 +35,8 @@ public final class DiskSpace {
   private final Reading reading;
   /** The reason why the cluster accepts no commands, if it does not. */
   private volatile Optional<String> refusedByCluster = Optional.empty();
+  /** Bytes of log from other nodes since the disk is full. Loop thread only. */
+  private long logWhileFull;
 
   /** What is known about the disk. The replicas of a host share it. */
   private static final class Reading {
@@ -43,6 +46,8 @@ public final class DiskSpace {
     volatile long acceptedBefore;
     /** Bytes of commands that free space, since the last reading. */
     final AtomicLong fromReserve = new AtomicLong();
+    /** Bytes of log from other nodes, since the last reading. */
+    final AtomicLong ofLog = new AtomicLong();
     volatile long left = Long.MAX_VALUE;
     volatile boolean full;
   }
@@ -122,6 +127,7 @@ public final class DiskSpace {
   private void check() {
     reading.acceptedBefore = reading.accepted.getAndSet(0);
     reading.fromReserve.set(0);
+    reading.ofLog.set(0);
     reading.left = free.getAsLong();
     boolean now = reading.left < reserve;
     if (now && !reading.full) {
@@ -156,6 +162,30 @@ public final class DiskSpace {
     boolean fits = reading.left - floor() >= reading.fromReserve.get() + bytes;
     if (fits) {
       reading.fromReserve.addAndGet(bytes);
+    }
+    return fits;
+  }
+
+  /**
+   * Whether a follower has room for so many bytes of the log. If so, they are counted. The log may
+   * use a quarter of the reserve. The rest is for the snapshot and the compactions that free space.
+   * A full disk always takes a little, so that a quiet cluster leaves no follower behind.
+   *
+   * @param isAfterGap no snapshot frees them until the gap is filled, so they need ample room
+   */
+  public boolean takeForLog(long bytes, boolean isAfterGap) {
+    if (isAfterGap && reading.left < SHORT * reserve) {
+      return false;
+    }
+    long part = (reserve - growth) / 4;
+    long room = reading.left - (reserve - part);
+    long taken = reading.ofLog.get();
+    // One value needs no room of its size: a large one could hold the follower back for ever.
+    boolean fits = room >= 0 && (taken == 0 || taken + bytes <= room / COPIES_OF_LOG)
+        || reading.full && logWhileFull + bytes <= Math.min(LITTLE_LOG, part / 4);
+    if (fits) {
+      reading.ofLog.addAndGet(bytes);
+      logWhileFull = reading.full ? logWhileFull + bytes : 0;
     }
     return fits;
   }
@@ -208,10 +238,11 @@ public final class DiskSpace {
 
   /**
    * The same for the next piece of a snapshot that is being written. Its checkpoint has just made
-   * the journal allocate, so less must be left: giving up now would only lose that space.
+   * the journal allocate, so less must be left: giving up now would only lose that space. It
+   * also fits after a compaction has used all its room, because only it frees the replaced files.
    */
   public Optional<String> refusalOfPiece(long bytes) {
-    return refusalUnlessLeft(bytes, growth / 4);
+    return refusalUnlessLeft(bytes, Math.min(growth / 4, (floor() - growth) / 2));
   }
 
   private Optional<String> refusalUnlessLeft(long bytes, long least) {

@@ -31,6 +31,11 @@ public record ProcessSpace(Capacity capacity, BooleanSupplier isDiskSlow) implem
   }
 
   @Override
+  public boolean takeForLog(long bytes, boolean isAfterGap) {
+    return capacity.disk().takeForLog(bytes, isAfterGap);
+  }
+
+  @Override
   public boolean takeFromReserve(long bytes) {
     return capacity.disk().takeFromReserve(bytes);
   }

@@ -84,6 +84,52 @@ class DiskSpaceTest {
   }
 
   @Test
+  void theSnapshotThatFreesReplacedFilesFitsAfterACompactionAndAnAllocation() {
+    for (long total : new long[] {48 * MB, 200 * MB, 100_000 * MB}) {
+      long growth = Math.min(16 * MB, total / 16);
+      AtomicLong free = new AtomicLong(total / 2);
+      DiskSpace space = space(total, growth, free::get);
+      free.addAndGet(-space.forCompaction() - growth);
+      assertThat(space.refusalOfPiece(256 << 10)).isEmpty();
+    }
+  }
+
+  /** Each value is in the state and in the log files, and the journal allocates at the end. */
+  @Test
+  void theLogLeavesAFollowerRoomForASnapshot() {
+    AtomicLong free = new AtomicLong(20 * MB);
+    DiskSpace space = space(48 * MB, 3 * MB, free::get);
+    for (int second = 0; second < 100; second++) {
+      now += TimeUnit.SECONDS.toNanos(1);
+      space.isFull();
+      for (int i = 0; i < 1000 && space.takeForLog(50_000, false); i++) {
+        free.addAndGet(-2 * 50_000);
+      }
+    }
+    assertThat(space.isFull()).isTrue();
+    free.addAndGet(-3 * MB);
+    assertThat(space.refusalReason(256 << 10)).isEmpty();
+  }
+
+  @Test
+  void aFollowerWithoutRoomTakesALittleLogAndMoreWhenItHasSpace() {
+    AtomicLong free = new AtomicLong();
+    DiskSpace space = space(48 * MB, 3 * MB, free::get);
+    for (int round = 0; round < 2; round++) {
+      free.set(MB);
+      now += TimeUnit.SECONDS.toNanos(1);
+      space.isFull();
+      assertThat(space.takeForLog(300_000, false)).isTrue();
+      assertThat(space.takeForLog(300_000, false)).isFalse();
+      free.set(10 * MB);
+      now += TimeUnit.SECONDS.toNanos(1);
+      space.isFull();
+      assertThat(space.takeForLog(1, true)).as("after a gap").isFalse();
+      assertThat(space.takeForLog(MB, false)).isTrue();
+    }
+  }
+
+  @Test
   void aDiskThatIsNotFullTakesAtLeastOneCommand() {
     DiskSpace space = space(1000 * MB, 16 * MB, () -> 32 * MB + 1);
     assertThat(space.refusal(MB, now)).isEmpty();

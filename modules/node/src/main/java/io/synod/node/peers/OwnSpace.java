@@ -22,6 +22,15 @@ public interface OwnSpace {
     return false;
   }
 
+  /**
+   * Whether a follower can store so many bytes of the log, and still free space. Counts them.
+   *
+   * @param isAfterGap the node lacks values before them
+   */
+  default boolean takeForLog(long bytes, boolean isAfterGap) {
+    return true;
+  }
+
   /** Whether more commands of other nodes may wait in this process. */
   default boolean hasRoomForForwarded() {
     return true;

@@ -59,8 +59,7 @@ public record Peers(
         layers.broadcast(), eras, network, detector, node);
     AlarmRelay alarms =
         new AlarmRelay(context, detector, configurations, layers.election(), layers.register());
-    MemberDisks disks = new MemberDisks(context, configurations, layers.quorums(),
-        layers.election(), notices, space, diskOfHost);
+    MemberDisks disks = new MemberDisks(layers, detector, notices, space, diskOfHost);
     AbsentProcesses absent =
         new AbsentProcesses(context.self(), configurations, layers.broadcast(), eras, detector);
     return new Peers(eras, notices, connected, detector, alarms, disks, absent, addresses);
