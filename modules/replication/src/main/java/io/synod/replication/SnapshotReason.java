@@ -35,7 +35,7 @@ enum SnapshotReason {
    *
    * @param log since the last snapshot
    * @param every makes a snapshot due; a time of 0 never does
-   * @param costNanos the time of the last snapshot from its capture to its end, and of attempts since
+   * @param costNanos the last snapshot from its capture to its end, and all attempts since
    * @param backsOff the last attempt has failed, and the pause after it has not ended
    */
   record Facts(Log log, Log every, long maxLogBytes, long costNanos, boolean keepsDeletedFiles,
