@@ -52,6 +52,12 @@ class KubernetesPageTest extends PageTest {
       shell.runUntil("cat update.log", "waiting until synod-2 may stop");
       shell.run("touch synod-2");
       awaitPods("synod-0 3 synod-1 3 synod-2 4");
+
+      mark(false, 0, 1);
+      mark(true, 2);
+      shell.runUntil("tail -n 1 update.log", "1 of 3 pods are ready; ls: ");
+      shell.run("touch synod-1");
+      awaitPods("synod-0 3 synod-1 4 synod-2 4");
     }
   }
 

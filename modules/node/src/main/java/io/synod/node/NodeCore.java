@@ -458,7 +458,7 @@ public final class NodeCore implements MessageHandler {
 
   /** Passes why that member should not be stopped now, or nothing if it may, within seconds. */
   public void whyNeeded(NodeId member, Consumer<Optional<String>> then) {
-    new StopCheck(this, peers, health.members(), member, then).run();
+    new StopCheck(this, peers, health, member, then).run();
   }
 
   /** The leadership as the application sees it. */

@@ -7,6 +7,8 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.Peers;
+import io.synod.node.status.Diagnosis;
+import io.synod.node.status.StatusParts;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
 import io.synod.peers.fitness.ServingReplicas;
@@ -36,15 +38,17 @@ final class StopCheck {
   private final NodeCore core;
   private final Peers peers;
   private final MemberFacts.Source facts;
+  private final Diagnosis diagnosis;
   private final NodeContext context;
   private final NodeId leaving;
   private final Consumer<Optional<String>> then;
   /** Reports that arrive earlier may have been on their way before the question. */
   private final long begin;
 
-  StopCheck(NodeCore core, Peers peers, MemberFacts.Source facts, NodeId leaving,
+  StopCheck(NodeCore core, Peers peers, StatusParts health, NodeId leaving,
       Consumer<Optional<String>> then) {
-    this.facts = facts;
+    this.facts = health.members();
+    this.diagnosis = health.diagnosis();
     this.core = core;
     this.peers = peers;
     this.context = core.layers().context();
@@ -100,7 +104,7 @@ final class StopCheck {
     } else if (members.pending().isPresent() || members.change().isPresent()) {
       return Optional.of("the members are changing: wait until that is complete");
     }
-    return core.report().status().problem().map(problem ->
+    return diagnosis.problemBesidesMachine().map(problem ->
         context.self() + " is not ready, and so cannot tell; another member may: " + problem);
   }
 

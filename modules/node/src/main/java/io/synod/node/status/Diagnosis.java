@@ -119,6 +119,12 @@ public final class Diagnosis {
     return find().map(Finding::text);
   }
 
+  /** The same, unless the only cause is that this node's state machine is behind. */
+  public Optional<String> problemBesidesMachine() {
+    return backlog.machineBehind(leader()).isEmpty() ? problem()
+        : problemOfProtocol().or(vote::pending).or(disks::problem).map(Finding::text);
+  }
+
   /** Whether there is neither a problem nor a warning now. */
   public boolean findsNothing() {
     return find().isEmpty() && warnings(Optional.empty()).isEmpty();
@@ -197,6 +203,12 @@ public final class Diagnosis {
 
   /** A problem that shows without any request. */
   private Optional<Finding> knownProblem() {
+    return problemOfProtocol()
+        .or(() -> backlog.machineBehind(leader()).map(text -> new Finding(Kind.BEHIND, text)))
+        .or(vote::pending);
+  }
+
+  private Optional<Finding> problemOfProtocol() {
     return vote.wrongDirectory()
         .or(() -> concerns.firstProblem()
             .map(problem -> problem.also(members.mismatches(members.active().ids()))))
@@ -209,12 +221,11 @@ public final class Diagnosis {
     return broadcast.leading() ? Optional.of(context.self()) : election.leader();
   }
 
-  /** A rolling restart stops the next member when this one is ready, so this one must vote. */
+  /** A rolling restart stops the next member when this one is ready, so it needs the log. */
   private Optional<Finding> catchingUp() {
     Configuration active = members.active();
     return leader().filter(id -> !active.isAuxiliary(context.self()))
-        .flatMap(backlog::behind).or(() -> backlog.machineBehind(leader()))
-        .map(text -> new Finding(Kind.BEHIND, text)).or(vote::pending);
+        .flatMap(backlog::behind).map(text -> new Finding(Kind.BEHIND, text));
   }
 
   private Optional<Finding> leaderProblem() {

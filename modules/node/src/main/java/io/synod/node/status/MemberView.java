@@ -200,7 +200,7 @@ public final class MemberView implements MemberFacts.Source {
     return QuorumSystem.hasBothQuorums(system, acceptors);
   }
 
-  /** The missing acceptors, with the reasons. */
+  /** The missing acceptors, with the reasons. The script for Kubernetes knows the first words. */
   String missing(Configuration active) {
     List<String> all = new ArrayList<>();
     Set<NodeId> silent = new TreeSet<>();

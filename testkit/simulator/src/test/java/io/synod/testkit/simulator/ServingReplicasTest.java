@@ -66,11 +66,12 @@ class ServingReplicasTest {
   }
 
   @Test
-  void oneServingReplicaThatStaysIsEnough() {
-    run("multi-paxos", 8, story -> {
-      hang(story, 2, 5, 2);
-      List<Optional<String>> answer = whyNeeded(story, 5, 1, 1);
-      story.at(6, () -> {
+  void oneServingReplicaThatStaysIsEnoughAndALaggingNodeCanTell() {
+    run("multi-paxos", 9, story -> {
+      hang(story, 2, 6, 2);
+      List<Optional<String>> answer = whyNeeded(story, 7, 2, 1);
+      story.at(7.5, () -> {
+        assertThat(story.node(2).process().problem()).isPresent();
         assertThat(answer).containsExactly(Optional.empty());
         assertThat(story.node(1).process().warning()).isEmpty();
       });
