@@ -78,7 +78,11 @@ public interface Node extends ClusterAccess, AutoCloseable {
   /** The current state of the node. */
   CompletionStage<NodeStatus> status();
 
-  /** Its transactions, leases and consumers. The stage fails if the node has stopped. */
+  /**
+   * Its transactions, leases and consumers. If the state machine is too busy to answer within half
+   * a second, the first two are those of its last answer. The stage fails if there is none, or if
+   * the node has stopped.
+   */
   default CompletionStage<OpenWork> openWork() {
     return CompletableFuture.failedStage(missing("openWork"));
   }

@@ -41,9 +41,9 @@ import io.synod.replication.log.CommandRun;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.log.PeerFormats;
-import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineRunner;
+import io.synod.replication.machine.OpenWorkQuery;
 import io.synod.replication.verify.DivergenceChecks;
 import io.synod.replication.verify.StateVerifier;
 import java.util.Collection;
@@ -71,6 +71,7 @@ public final class Replication {
   private final LogFormatUpgrade upgrade;
   private final LogTime time;
   private final ForwardedDeletions deletions;
+  private final OpenWorkQuery openWork;
 
   /** What the parts of the node above the replica know. The answers change nothing. */
   interface Questions extends Formats {
@@ -92,6 +93,7 @@ public final class Replication {
     this.applied = new AppliedLog(
         layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
     this.deletions = new ForwardedDeletions(machine);
+    this.openWork = new OpenWorkQuery(context.timers(), machine.calls());
     this.consumers = replica.feed(applied);
     this.checks = replica.divergenceChecks(layers.snapshots(),
         plugins.records(DivergenceChecks.RECORDS), around.inHost().map(InHost::comparisons));
@@ -190,13 +192,11 @@ public final class Replication {
     return machine.calls();
   }
 
-  /** {@code failed} gets what the state machine throws, or a time-out. */
+  /** As {@link OpenWorkQuery#ask}, with the consumers of this node. */
   public void openWork(Consumer<OpenWork> then, Consumer<Throwable> failed) {
     long nowMillis = time.nowMillis();
-    calls().ask(Call.of("openWork()",
-        () -> Objects.requireNonNull(machine.applier().machine().openWork(nowMillis)),
-        work -> then.accept(work.and(consumers.openWork())))
-        .until(calls().requestDeadline()).onFailure(failed));
+    openWork.ask(() -> Objects.requireNonNull(machine.applier().machine().openWork(nowMillis)),
+        work -> then.accept(work.and(consumers.openWork())), failed);
   }
 
   /** As {@link Replica#drain}. */

@@ -33,9 +33,9 @@ public interface MachineRunner {
     void end(Slice.Result result);
   }
 
-  /** Methods that the node would call for each command, or for each instance. */
+  /** Methods that the node would call for each command, instance or scrape of its metrics. */
   enum Hook {
-    ADMIT, IS_FOR_MEMBERS, NOTES, NEXT_DEADLINE;
+    ADMIT, IS_FOR_MEMBERS, NOTES, NEXT_DEADLINE, OPEN_WORK;
 
     /** Their names in {@code StateMachine}. */
     public List<String> methods() {
@@ -44,6 +44,7 @@ public interface MachineRunner {
         case IS_FOR_MEMBERS -> List.of("isForMembers");
         case NOTES -> List.of("note", "awaitsNotes");
         case NEXT_DEADLINE -> List.of("nextDeadlineMillis");
+        case OPEN_WORK -> List.of("openWork");
       };
     }
   }
