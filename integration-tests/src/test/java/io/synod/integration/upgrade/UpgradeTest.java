@@ -33,6 +33,7 @@ class UpgradeTest {
   private static final String FIRST = "a8a64b76";
   private static final String OF_LEVEL_3 = "a43e2825";
   private static final String OF_LEVEL_4 = "16f201c7";
+  private static final String OF_LEVEL_5 = "8ba12e97";
   private static final Map<String, String> VERTICAL_ON_DISK =
       Map.of("synod.kv.shard-variant", "vertical-paxos", "synod.kv.state", "disk");
   private static final int CLIENTS = 4;
@@ -123,7 +124,7 @@ class UpgradeTest {
 
   @Tag("releases")
   @ParameterizedTest
-  @CsvSource({OF_LEVEL_3 + ", 3", OF_LEVEL_4 + ", 4"})
+  @CsvSource({OF_LEVEL_3 + ", 3", OF_LEVEL_4 + ", 4", OF_LEVEL_5 + ", 5"})
   void typedNodesCanGoBackUntilTheUpgradeIsFinal(String commit, int level) throws Exception {
     try (TypedUpgrade upgrade = new TypedUpgrade(directory, commit, level)) {
       upgrade.run();
