@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
  * Under overload it rejects a command in time for that limit, not for its own request time-out.
  */
 public interface TimedCommands {
+  /** {@code limit} holds from the moment of the call. */
   record Command(byte[] bytes, CallerTime.Limit limit) {}
 
   /** As {@link Node#submitAll}. */
