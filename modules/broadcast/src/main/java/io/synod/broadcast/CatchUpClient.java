@@ -58,6 +58,8 @@ final class CatchUpClient {
   private Optional<InstanceId> stuckAt = Optional.empty();
   /** The peer whose snapshot must come next, in the place of any decisions. */
   private Optional<NodeId> onlySource = Optional.empty();
+  /** How far the log is delivered, while a snapshot may replace the backlog after that. */
+  private Optional<Supplier<InstanceId>> skipping = Optional.empty();
   private Receiving receiving;
   private int triesAtSource;
   private long relayedUntil;
@@ -110,6 +112,26 @@ final class CatchUpClient {
         .unless(sent -> asked.filter(peer -> links().isUnderWay(peer, sent)).isPresent());
   }
 
+  private InstanceId after() {
+    return skipping.orElse(decided).get();
+  }
+
+  /**
+   * Asks one peer for the log after what is delivered. If that peer has only a snapshot of it,
+   * copies that. Otherwise this node goes on with its own journal.
+   */
+  void skipBacklog(Supplier<InstanceId> delivered) {
+    List<NodeId> others = peers.keySet().stream()
+        .filter(peer -> !peer.equals(context.self()) && delivered.get().before(peers.get(peer)))
+        .toList();
+    if (receiving == null && !wantsOnlySnapshot() && !others.isEmpty()) {
+      done();
+      skipping = Optional.of(delivered);
+      target = InstanceId.max(target, decided.get());
+      ask(Optional.of(others.get(context.random().nextInt(others.size()))));
+    }
+  }
+
   private Links links() {
     return context.effects().links();
   }
@@ -151,8 +173,8 @@ final class CatchUpClient {
    * themselves.
    */
   void tick() {
-    boolean stuck = stuckAt.equals(Optional.of(decided.get()));
-    stuckAt = Optional.of(decided.get()).filter(upTo -> isBehind());
+    boolean stuck = stuckAt.equals(Optional.of(after()));
+    stuckAt = Optional.of(after()).filter(upTo -> isBehind());
     if (stuck && asked.isEmpty() && context.clock().nanos() - relayedUntil >= 0
         && peers.keySet().stream().noneMatch(this::isSending)) {
       ask(earlierSource().or(this::nextPeer));
@@ -162,7 +184,9 @@ final class CatchUpClient {
   /** The end of a busy chain is always behind, so it would never stop fetching. */
   void onValuesRelayed() {
     relayedUntil = context.clock().nanos() + SENDING_NANOS;
-    stop();
+    if (skipping.isEmpty()) {
+      stop();
+    }
   }
 
   /** Replicas have different files, so only that peer can continue a copy. */
@@ -176,15 +200,15 @@ final class CatchUpClient {
   }
 
   private boolean isBehind() {
-    return decided.get().before(target) || wantsOnlySnapshot();
+    return after().before(target) || wantsOnlySnapshot();
   }
 
   private void ask(Optional<NodeId> peer) {
     asked = onlySource.or(() -> peer);
     if (asked.isPresent()) {
       mayAnswer.add(asked.get());
-      send(wantsOnlySnapshot() ? new BroadcastMessage.FetchSnapshot(decided.get())
-          : new BroadcastMessage.FetchDecisions(decided.get().next(), maxBytes));
+      send(wantsOnlySnapshot() ? new BroadcastMessage.FetchSnapshot(after())
+          : new BroadcastMessage.FetchDecisions(after().next(), maxBytes));
       resend.start();
     }
   }
@@ -197,7 +221,7 @@ final class CatchUpClient {
   private Optional<NodeId> nextPeer() {
     List<NodeId> ahead = new ArrayList<>();
     peers.forEach((peer, upTo) -> {
-      if (decided.get().before(upTo) && !peer.equals(context.self())) {
+      if (after().before(upTo) && !peer.equals(context.self())) {
         ahead.add(peer);
       }
     });
@@ -212,7 +236,7 @@ final class CatchUpClient {
     if (receiving != null && receiving.next == Chunk.WRITING) {
       return;
     }
-    if (!isBehind()) {
+    if (!isBehind() || skipping.isPresent() && !isCopyUseful()) {
       done();
     } else if (receiving == null) {
       long worth = snapshots.unfinishedCopy().filter(copy -> asked.equals(earlierSource()))
@@ -224,6 +248,12 @@ final class CatchUpClient {
       boolean timedOut = context.clock().nanos() - receiving.flow.progressNanos() >= patience();
       ask(timedOut ? nextPeer() : Optional.of(receiving.source));
     }
+  }
+
+  /** While it waits for a copy, this node fetches no decisions that it may lack. */
+  private boolean isCopyUseful() {
+    return receiving != null && after().before(receiving.last)
+        && context.clock().nanos() - receiving.flow.progressNanos() < patience();
   }
 
   /** Files outlast a restart of their source, so waiting is worth as much time as they took. */
@@ -242,6 +272,7 @@ final class CatchUpClient {
 
   private void done() {
     asked = Optional.empty();
+    skipping = Optional.empty();
     mayAnswer.clear();
     chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
     cancelCopy();
@@ -266,9 +297,12 @@ final class CatchUpClient {
       return;
     }
     resend.answered();
+    if (receiving == null) {
+      skipping = Optional.empty();
+    }
     if (!isBehind()) {
       done();
-    } else if (receiving == null && !decided.get().before(decisions.decided())
+    } else if (receiving == null && !after().before(decisions.decided())
         && nextPeer().isPresent()) {
       ask(nextPeer()); // this one has no more, as a former leader
     } else if (progress) {
@@ -278,7 +312,7 @@ final class CatchUpClient {
   }
 
   void onOffer(NodeId from, SnapshotOffer offer) {
-    if (!asked.equals(Optional.of(from)) || !decided.get().before(offer.last())) {
+    if (!asked.equals(Optional.of(from)) || !after().before(offer.last())) {
       return;
     }
     resend.answered();
@@ -392,13 +426,13 @@ final class CatchUpClient {
   }
 
   private void onCommitted(Receiving now, boolean ok) {
-    if (ok && decided.get().before(now.last)) {
+    if (ok && after().before(now.last)) {
       install.accept(now.last, () -> {
         onlySource = onlySource.filter(source -> !source.equals(now.source));
         goOn(true);
       });
       return;
-    } else if (decided.get().before(now.last)) {
+    } else if (after().before(now.last)) {
       context.log().info("the snapshot as of " + now.last + " arrived damaged; copying it"
           + " again");
     }
@@ -407,6 +441,7 @@ final class CatchUpClient {
 
   private void goOn(boolean ok) {
     receiving = null;
+    skipping = Optional.empty();
     if (isBehind()) {
       ask(asked.filter(source -> ok).or(this::nextPeer)); // the damage may be at the source
     } else {

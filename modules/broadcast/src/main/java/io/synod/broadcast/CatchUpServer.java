@@ -1,5 +1,6 @@
 package io.synod.broadcast;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.effect.AppliedValue;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.BroadcastMessage.Decisions;
@@ -27,17 +28,19 @@ final class CatchUpServer {
   private final NodeContext context;
   private final Snapshots snapshots;
   private final DecidedLog log;
+  private final Supplier<JournaledLog> journal;
   private final Supplier<Ballot> highestDecidedBallot;
   private final int maxBytes;
   private final SnapshotCopies copies;
   private final Set<NodeId> readingFor = new TreeSet<>();
 
   CatchUpServer(
-      NodeContext context, Snapshots snapshots, DecidedLog log,
+      NodeContext context, Snapshots snapshots, DecidedLog log, Supplier<JournaledLog> journal,
       Supplier<Ballot> highestDecidedBallot, int maxBytes) {
     this.context = context;
     this.snapshots = snapshots;
     this.log = log;
+    this.journal = journal;
     this.highestDecidedBallot = highestDecidedBallot;
     this.maxBytes = maxBytes;
     this.copies = new SnapshotCopies(context.clock(), snapshots, log);
@@ -65,6 +68,8 @@ final class CatchUpServer {
       offerSnapshot(from, InstanceId.NONE); // it may be all that shows the state before the log
     } else if (wanted.before(log.retained()) && snapshots.archive().has(wanted)) {
       readArchive(from, wanted, bytes);
+    } else if (wanted.before(log.retained()) && isOnlyInJournal(wanted)) {
+      readJournal(from, wanted, bytes);
     } else if (wanted.before(log.retained())) {
       offerSnapshot(from, wanted.plus(-1));
     } else {
@@ -84,6 +89,21 @@ final class CatchUpServer {
       snapshots.archive().read(wanted, bytes, found -> {
         readingFor.remove(peer);
         send(peer, wanted, found.stream().map(AppliedValue::value).toList());
+      });
+    }
+  }
+
+  /** The next snapshot waits for the state machine, which may be slow. */
+  private boolean isOnlyInJournal(InstanceId wanted) {
+    return snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE).before(wanted)
+        && journal.get().has(wanted);
+  }
+
+  private void readJournal(NodeId peer, InstanceId wanted, int bytes) {
+    if (readingFor.add(peer)) {
+      journal.get().read(wanted, log.decided(), bytes, found -> {
+        readingFor.remove(peer);
+        send(peer, wanted, found);
       });
     }
   }

@@ -1,5 +1,6 @@
 package io.synod.broadcast;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.Delivered;
 import io.synod.api.event.BroadcastEvent.SnapshotInstalled;
@@ -9,6 +10,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
@@ -17,6 +19,7 @@ import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.DurableRecord.DecidedUpTo;
 import io.synod.api.storage.DurableRecord.Learned;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -29,10 +32,14 @@ import java.util.function.LongSupplier;
  * forced before each delivery.
  *
  * <p>While the receiver has no room, it learns on and delivers nothing. Later it delivers from the
- * log in memory, and fetches again what has left that.
+ * log in memory, and reads from the journal what has left that. Only a node whose journal lacks the
+ * values, or cannot be read, fetches them again.
  */
 final class Learner {
   private static final long MARK_BYTES = 1L << 20;
+  /** Smaller reads of the journal would take the same records from the disk many times. */
+  private static final FixedLimit MIN_READ_BYTES = new FixedLimit(128 << 10, 256);
+  private static final int MAX_READ_BYTES = 4 << 20;
 
   private final NodeContext context;
   private final LocalAcceptor acceptor;
@@ -41,6 +48,15 @@ final class Learner {
   private final boolean forced;
   private final Consumer<BroadcastEvent> events;
   private final LongSupplier room;
+  private final BacklogTrend trend;
+  private JournaledLog journal = JournaledLog.NONE;
+  private BiConsumer<InstanceId, Value> preview = (instance, value) -> {};
+  private Runnable tooSlow = () -> {};
+  private boolean isReading;
+  /** The replay has no values up to here. */
+  private InstanceId beforeJournal = InstanceId.NONE;
+  /** The replay has left the values up to here in the journal. */
+  private InstanceId previewed = InstanceId.NONE;
   private InstanceId delivered = InstanceId.NONE;
   private InstanceId marked = InstanceId.NONE;
   private InstanceId deliverable = InstanceId.NONE;
@@ -56,6 +72,23 @@ final class Learner {
     this.configurations = configurations;
     this.log = new DecidedLog(context.settings().get(BroadcastSettings.RETAIN_BYTES));
     this.forced = context.settings().get(BroadcastSettings.FORCED_DELIVERY);
+    this.trend = new BacklogTrend(context.clock());
+  }
+
+  /**
+   * Called before the replay.
+   *
+   * @param passed gets the values that the replay leaves in the journal
+   * @param slow runs when a snapshot should replace the backlog
+   */
+  void readFrom(JournaledLog own, BiConsumer<InstanceId, Value> passed, Runnable slow) {
+    journal = own;
+    preview = passed;
+    tooSlow = slow;
+  }
+
+  JournaledLog journal() {
+    return journal;
   }
 
   DecidedLog log() {
@@ -75,10 +108,10 @@ final class Learner {
     return lacksUndelivered() ? delivered : decided();
   }
 
-  /** Whether the receiver waits for a value that is no longer in memory. */
+  /** Whether the receiver waits for a value that is neither in memory nor in the journal. */
   boolean lacksUndelivered() {
     return delivered.next().before(log.retained()) && !log.canTake(delivered.next())
-        && room.getAsLong() > 0;
+        && !journal.has(delivered.next()) && room.getAsLong() > 0;
   }
 
   InstanceId retained() {
@@ -92,6 +125,7 @@ final class Learner {
       recoverVotes(upTo.upTo());
     } else if (record instanceof Checkpoint checkpoint && decided().before(checkpoint.decided())) {
       log.install(checkpoint.decided());
+      beforeJournal = checkpoint.decided();
     }
     acceptor.discardVotesUpTo(decided());
   }
@@ -130,32 +164,49 @@ final class Learner {
 
   /**
    * Called between two records of the replay. A journal may be larger than the memory for the log.
-   * Then its values are delivered as they are read, and not all together at the start.
+   * Then its values are delivered as they are read. Once the receiver or that memory is full, they
+   * stay in the journal if they can be read again.
    */
   void deliverIfAbove(long maxBytes, InstanceId snapshot) {
-    if (log.size() <= maxBytes / 4 || !continues(snapshot)) { // undelivered values count twice
+    if (!continues(snapshot) || !hasLeftBacklog() && log.size() <= maxBytes / 4) {
+      return; // undelivered values count twice
+    } else if (!snapshot.before(decided())) {
+      log.install(decided());
       return;
     }
-    if (snapshot.before(decided())) {
-      delivered = InstanceId.max(delivered, snapshot);
-      deliverable = decided();
-      deliverUntaken();
-      log.shrinkTo(maxBytes);
+    delivered = InstanceId.max(delivered, snapshot);
+    deliverable = decided();
+    if (hasLeftBacklog()
+        || journal.has(delivered.next()) && (room.getAsLong() == 0 || log.size() > maxBytes)) {
+      leaveInJournal();
     } else {
-      log.install(decided());
+      deliverUntaken();
+    }
+    log.shrinkTo(maxBytes);
+  }
+
+  private boolean hasLeftBacklog() {
+    return delivered.before(previewed);
+  }
+
+  private void leaveInJournal() {
+    previewed = InstanceId.max(previewed, delivered);
+    while (previewed.before(decided())) {
+      previewed = previewed.next();
+      preview.accept(previewed, log.take(previewed));
     }
   }
 
-  /** Whether the log has all values that are neither in that snapshot nor delivered. */
+  /** Whether the journal has all values after that snapshot. */
   private boolean continues(InstanceId snapshot) {
-    return !InstanceId.max(snapshot, delivered).next().before(log.retained());
+    return !snapshot.before(beforeJournal);
   }
 
   void start(InstanceId snapshot) {
     Invariant.check(
         continues(snapshot),
         "the journal begins at instance %s but the newest snapshot ends at %s",
-        log.retained(), snapshot);
+        beforeJournal.next(), snapshot);
     if (decided().before(snapshot)) {
       log.install(snapshot);
       acceptor.discardVotesUpTo(snapshot);
@@ -165,7 +216,9 @@ final class Learner {
     delivered = InstanceId.max(delivered, snapshot);
     marked = decided();
     deliverable = decided();
-    deliverUntaken();
+    if (!hasLeftBacklog()) {
+      deliverUntaken();
+    }
   }
 
   /**
@@ -186,13 +239,14 @@ final class Learner {
 
   /**
    * Learns decisions of this node's own ballot, unless they are known already. Its acceptor may
-   * have missed the values.
+   * have missed the values. If it has also missed the ballot, a lower one may still replace its
+   * votes, so they cannot stand for the decisions.
    */
-  void learnOwn(InstanceId first, List<Value> values) {
+  void learnOwn(Ballot ballot, InstanceId first, List<Value> values) {
     InstanceId instance = first;
     for (Value value : values) {
       if (decided().before(instance)) {
-        if (!value.equals(acceptor.vote(instance))) {
+        if (!value.equals(acceptor.vote(instance)) || acceptor.promised().before(ballot)) {
           context.effects().persist(new Learned(instance, List.of(value)));
         }
         append(instance, value);
@@ -249,6 +303,7 @@ final class Learner {
       deliverable = decided();
     }
     if (!delivered.before(deliverable)) {
+      trend.ended();
       return;
     }
     long bytes = room.getAsLong();
@@ -259,7 +314,23 @@ final class Learner {
     log.dropUndelivered();
     if (bytes > 0 && !delivered.next().before(log.retained())) {
       deliverAgain(delivered.next(), log.from(delivered.next(), Math.toIntExact(bytes)));
+    } else if (bytes > 0 && !isReading && journal.has(delivered.next())) {
+      readJournal(Math.max(MIN_READ_BYTES.in(context.settings()),
+          (int) Math.min(bytes, MAX_READ_BYTES)));
     }
+  }
+
+  private void readJournal(int bytes) {
+    InstanceId first = delivered.next();
+    isReading = true;
+    journal.read(first, deliverable, bytes, values -> {
+      isReading = false;
+      deliverAgain(first, values);
+      if (delivered.next().before(log.retained())
+          && trend.isTooSlow(() -> journal.bytesFrom(delivered.next()))) {
+        tooSlow.run();
+      }
+    });
   }
 
   /** These are in memory anyway, so they need no room. */
@@ -278,10 +349,11 @@ final class Learner {
     }
   }
 
-  /** Frees memory, but keeps undelivered values that no peer could send again. */
+  /** Frees memory, but keeps undelivered values that neither the journal nor a peer has. */
   void shrinkTo(long maxBytes, LongPredicate isAtPeer) {
     boolean isOnlyCopy = log.size() > maxBytes && delivered.before(decided())
         && !delivered.next().before(log.retained()) && !log.canTake(delivered.next())
+        && !journal.has(delivered.next())
         && !isAtPeer.test(log.bytesBetween(delivered, decided()));
     log.shrinkTo(maxBytes, isOnlyCopy ? delivered : decided());
   }

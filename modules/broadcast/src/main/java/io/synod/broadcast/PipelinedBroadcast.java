@@ -1,5 +1,6 @@
 package io.synod.broadcast;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
@@ -123,7 +124,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.catchUp = new CatchUpClient(context, snapshots, catchUpBytes, learner::wantsAfter,
         (last, then) -> receiver.prepare(last, then), this::install);
     this.server = new CatchUpServer(
-        context, snapshots, learner.log(), this::highestDecidedBallot, catchUpBytes);
+        context, snapshots, learner.log(), learner::journal, this::highestDecidedBallot,
+        catchUpBytes);
   }
 
   @Override
@@ -134,6 +136,10 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void deliverTo(Receiver machine) {
     receiver = machine;
+    if (machine instanceof JournaledLog.Owner node) {
+      learner.readFrom(
+          node.journal(), node::preview, () -> catchUp.skipBacklog(learner::delivered));
+    }
   }
 
   /** If the state machine cannot restore the snapshot, the journal must be as it was before. */
@@ -456,7 +462,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     announceIn = event.ballot();
     learningFrom(event.ballot());
     proposer.decided(event.first().plus(event.values().size() - 1));
-    learner.learnOwn(event.first(), event.values());
+    learner.learnOwn(event.ballot(), event.first(), event.values());
     learner.deliver();
     consensus.resume();
     leaderReadIndex.decided();

@@ -7,6 +7,7 @@ import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
@@ -24,8 +25,10 @@ class CatchUpClientServerTest {
   private final LayerHarness harness = new LayerHarness();
   private final FakeSnapshots snapshots = new FakeSnapshots();
   private final DecidedLog log = new DecidedLog(0);
+  private JournaledLog journal = JournaledLog.NONE;
   private final CatchUpServer server =
-      new CatchUpServer(harness.context(Settings.DEFAULTS), snapshots, log, () -> RIVAL, MAX);
+      new CatchUpServer(harness.context(Settings.DEFAULTS), snapshots, log, () -> journal,
+          () -> RIVAL, MAX);
 
   @BeforeEach
   void fiveDecisionsTwoOfThemOnlyInTheSnapshot() {
@@ -49,6 +52,16 @@ class CatchUpClientServerTest {
   void decisionsAreSentFromTheRequestedInstance() {
     server.onCatchUp(N2, new FetchDecisions(at(4), 1 << 20));
     assertThat(answer()).isEqualTo(new Decisions(RIVAL, at(4), values(4, 5), at(5)));
+  }
+
+  @Test
+  void decisionsThatAreNeitherInMemoryNorInTheSnapshotComeFromTheJournal() {
+    journal = new FakeJournal(5);
+    log.shrinkTo(0);
+    server.onCatchUp(N2, new FetchDecisions(at(3), MAX));
+    assertThat(answer()).isEqualTo(new Decisions(RIVAL, at(3), values(3), at(5)));
+    server.onCatchUp(N2, new FetchDecisions(at(2), MAX));
+    assertThat(answer()).isEqualTo(new SnapshotOffer(RIVAL, at(2), 250));
   }
 
   @Test

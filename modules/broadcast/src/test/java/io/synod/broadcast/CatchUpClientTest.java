@@ -76,6 +76,34 @@ class CatchUpClientTest {
   }
 
   @Test
+  void theSnapshotOfAPeerReplacesABacklog() {
+    decided = at(20);
+    progress(N2, 20);
+    catchUp.skipBacklog(() -> at(3));
+    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    assertThat(harness.takeSent()).containsExactly(asks(N2, 4), fetches(N2, 9, 0));
+
+    chunk(N2, 9, 0, 250);
+    snapshots.written();
+    snapshots.written();
+
+    assertThat(installed).containsExactly(at(9));
+  }
+
+  @Test
+  void aPeerThatOffersNoSnapshotIsAskedForTheBacklogOnlyOnce() {
+    decided = at(20);
+    progress(N2, 20);
+    catchUp.skipBacklog(() -> at(3));
+    harness.advance(10_000);
+    catchUp.skipBacklog(() -> at(4));
+    receive(N2, new Decisions(MINE, at(5), values(5), at(20)));
+    harness.advance(10_000);
+
+    assertThat(harness.takeSent()).containsExactly(asks(N2, 4), asks(N2, 5));
+  }
+
+  @Test
   void onePeerIsAskedUntilNoDecisionIsMissing() {
     progress(N2, 4);
     catchUp.behind(at(4), Optional.of(N3));

@@ -23,6 +23,7 @@ final class FakeAcceptor implements LocalAcceptor {
   void votes(Ballot ballot, long instance, Value value) {
     InstanceId at = InstanceId.of(instance);
     votes.put(at, new Vote(at, ballot, value));
+    promised = Ballot.max(promised, ballot);
   }
 
   void promised(Ballot ballot) {

@@ -21,10 +21,15 @@ import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.DurableRecord.DecidedUpTo;
 import io.synod.api.storage.DurableRecord.Learned;
 import io.synod.testkit.fake.LayerHarness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Learned decisions are recovered after a restart, and delivered once and in order. */
 class LearnerTest {
@@ -171,10 +176,10 @@ class LearnerTest {
   void aDecisionThatDiffersFromTheVoteIsPersisted() {
     Learner learner = started(Settings.DEFAULTS);
     acceptor.votes(MINE, 1, value(1));
-    learner.learnOwn(at(1), values(1));
+    learner.learnOwn(MINE, at(1), values(1));
     assertThat(harness.takePersisted()).as("the vote is on disk already").isEmpty();
     acceptor.votes(RIVAL, 2, value(9));
-    learner.learnOwn(at(2), values(2, 3));
+    learner.learnOwn(MINE, at(2), values(2, 3));
     assertThat(harness.takePersisted()).containsExactly(
         new Learned(at(2), values(2)), new Learned(at(3), values(3)));
     learner.deliver();
@@ -215,7 +220,7 @@ class LearnerTest {
   void theWatermarkIsWrittenOnlyWhenItHasChanged() {
     Learner learner = started(Settings.DEFAULTS);
     acceptor.votes(MINE, 1, value(1));
-    learner.learnOwn(at(1), values(1));
+    learner.learnOwn(MINE, at(1), values(1));
     learner.endOfTurn();
     assertThat(harness.takePersisted()).isEmpty();
     learner.mark();
@@ -228,7 +233,7 @@ class LearnerTest {
     Learner learner = started(Settings.DEFAULTS);
     Value large = Batch.encode(0, List.of(new byte[1 << 20]));
     acceptor.votes(MINE, 1, large);
-    learner.learnOwn(at(1), List.of(large));
+    learner.learnOwn(MINE, at(1), List.of(large));
     learner.endOfTurn();
     assertThat(harness.takePersisted()).containsExactly(new DecidedUpTo(at(1)));
   }
@@ -299,6 +304,71 @@ class LearnerTest {
 
     assertThat(delivered.values()).isEqualTo(values(1, 2, 3));
     assertThat(learner.wantsAfter()).isEqualTo(at(3));
+  }
+
+  @Test
+  void aBacklogThatHasLeftTheMemoryComesFromTheOwnJournal() {
+    Learner learner = started(Settings.DEFAULTS);
+    learner.readFrom(new FakeJournal(3), (instance, value) -> {}, () -> {});
+    room = 0;
+    learner.learn(at(1), values(1, 2, 3));
+    learner.endOfTurn();
+    learner.shrinkTo(0, bytes -> false);
+    assertThat(learner.retained()).isEqualTo(at(3));
+
+    room = Integer.MAX_VALUE;
+    assertThat(learner.wantsAfter()).as("no peer is asked").isEqualTo(at(3));
+    IntStream.range(0, 3).forEach(turn -> learner.endOfTurn());
+
+    assertThat(delivered.values()).isEqualTo(values(1, 2, 3));
+  }
+
+  @Test
+  void aReplayLeavesInTheJournalWhatTheReceiverHasNoRoomFor() {
+    long limit = 3L * value(1).size();
+    List<Value> previewed = new ArrayList<>();
+    Learner learner = learner(Settings.DEFAULTS);
+    learner.readFrom(new FakeJournal(9), (instance, value) -> previewed.add(value), () -> {});
+    for (int i = 1; i <= 9; i++) {
+      room = i <= 2 ? Integer.MAX_VALUE : 0;
+      learner.recover(new Learned(at(i), values(i)));
+      learner.deliverIfAbove(limit, InstanceId.NONE);
+      assertThat(learner.log().size()).isLessThanOrEqualTo(limit);
+    }
+    learner.start(InstanceId.NONE);
+    assertThat(delivered.values()).isEqualTo(values(1, 2));
+    assertThat(previewed).isEqualTo(values(3, 4, 5, 6, 7, 8, 9));
+
+    room = Integer.MAX_VALUE;
+    IntStream.range(0, 7).forEach(turn -> learner.endOfTurn());
+
+    assertThat(delivered.values()).isEqualTo(values(1, 2, 3, 4, 5, 6, 7, 8, 9));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, false", "100, true"})
+  void onlyABacklogThatWillNotEndSoonAsksForASnapshot(int last, boolean asks) {
+    AtomicBoolean asked = new AtomicBoolean();
+    Learner learner = started(Settings.DEFAULTS);
+    learner.readFrom(new FakeJournal(last), (instance, value) -> {}, () -> asked.set(true));
+    room = 0;
+    learner.learn(at(1), values(IntStream.rangeClosed(1, last).toArray()));
+    learner.endOfTurn();
+    learner.shrinkTo(0, bytes -> false);
+
+    room = 1;
+    learner.endOfTurn();
+    harness.advance(5_000);
+    learner.endOfTurn();
+
+    assertThat(asked.get()).isEqualTo(asks);
+  }
+
+  @Test
+  void aVoteThatALowerBallotMayStillReplaceDoesNotStandForTheDecision() {
+    acceptor.votes(Ballot.BOTTOM, 1, value(1));
+    started(Settings.DEFAULTS).learnOwn(MINE, at(1), values(1));
+    assertThat(harness.takePersisted()).containsExactly(new Learned(at(1), values(1)));
   }
 
   @Test

@@ -1,8 +1,10 @@
 package io.synod.node;
 
-import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.broadcast.JournaledLog;
+import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Value;
 import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.MachineSnapshots;
 import java.util.Optional;
@@ -11,19 +13,27 @@ import java.util.Optional;
  * Takes what the broadcast has for the state machine, values and snapshots, as fast as that can use
  * it. Loop thread only.
  */
-final class MachineIntake implements TotalOrderBroadcast.Receiver {
+final class MachineIntake implements JournaledLog.Owner {
   /** Without pacing, the loop waits while the backlog is so many times its limit. */
   private static final int UNPACED_BACKLOGS = 4;
 
   private final Replication replication;
   private final MachineSide machine;
   private final MachineSnapshots snapshots;
+  private final Snapshots stored;
+  private final JournaledLog journal;
   private Optional<MachineSnapshots.Start> received = Optional.empty();
+  /** Those of the snapshot from which the node has started. */
+  private Optional<KnownConfigurations> firstEras = Optional.empty();
+  private boolean hasBegun;
   private int restores;
-  /** False while the journal is replayed, and with a broadcast that never asks for room. */
+  /** False in the replay of a journal that cannot be read again, or if a plugin ignores room. */
   private boolean isPaced;
 
-  MachineIntake(Replication replication, MachineSnapshots snapshots) {
+  MachineIntake(Replication replication, MachineSnapshots snapshots, Snapshots stored,
+      JournaledLog journal) {
+    this.stored = stored;
+    this.journal = journal;
     this.replication = replication;
     this.machine = replication.replica().machine();
     this.snapshots = snapshots;
@@ -33,6 +43,17 @@ final class MachineIntake implements TotalOrderBroadcast.Receiver {
   public long room() {
     isPaced = true;
     return machine.room();
+  }
+
+  @Override
+  public JournaledLog journal() {
+    return journal;
+  }
+
+  @Override
+  public void preview(InstanceId instance, Value value) {
+    restoreOnce();
+    replication.replica().skips().preview(instance, value);
   }
 
   @Override
@@ -47,8 +68,16 @@ final class MachineIntake implements TotalOrderBroadcast.Receiver {
     }
   }
 
-  /** Begins to restore the snapshot from which the node starts. Returns its eras. */
-  KnownConfigurations startFrom(InstanceId last) {
+  /** Begins to restore the newest snapshot, before the first value. Returns its eras, if any. */
+  Optional<KnownConfigurations> restoreOnce() {
+    if (!hasBegun) {
+      hasBegun = true;
+      firstEras = stored.newest().map(newest -> startFrom(newest.last()));
+    }
+    return firstEras;
+  }
+
+  private KnownConfigurations startFrom(InstanceId last) {
     MachineSnapshots.Start start = snapshots.startFrom(last, this::restored);
     replication.digests().replaceBy(start.digests());
     return start.head().eras();

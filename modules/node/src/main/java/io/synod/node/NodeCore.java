@@ -120,7 +120,8 @@ public final class NodeCore implements MessageHandler {
         new NodeServices(health.members(), leadership, replication.checks(),
             id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id))));
     tenure = new Tenure(layers, detector, replica.machine()::state);
-    state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
+    state = new NodeState(
+        layers, replication, store, peers.eras(), plugins, settings, around.journal());
     supply = new SnapshotSupply(layers, replication, state.snapshots());
     rebuild = new Rebuild(layers, questions, detector, leadership, state::isRestoring);
     report = new StatusReport(layers, replica, replication.checks(), state.snapshots(),
@@ -193,7 +194,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     replication.replica().start();
     replication.checks().start();
-    replication.calls().append(Call.marker(settings::restored));
+    replication.afterJournal(settings::restored);
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.

@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
@@ -24,7 +25,6 @@ import io.synod.replication.apply.MachineSide;
 import io.synod.replication.apply.MachineSnapshots;
 import io.synod.replication.apply.TokenFloor;
 import io.synod.replication.log.LogDigests;
-import java.util.Optional;
 
 /**
  * What a node keeps across a restart: collects it from the layers for a snapshot and its
@@ -54,12 +54,10 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   private final SnapshotPolicy policy;
   private final AuxiliaryVotes auxiliaryVotes;
   private long epoch;
-  private boolean restored;
-  /** Those of the snapshot from which the node has started. */
-  private Optional<KnownConfigurations> firstEras = Optional.empty();
 
   NodeState(ProtocolStack layers, Replication replication, StoreChecks store,
-      ActiveConfiguration tracker, PluginHost plugins, SettingsAgreement settings) {
+      ActiveConfiguration tracker, PluginHost plugins, SettingsAgreement settings,
+      JournaledLog journal) {
     this.configurations = layers.configurations();
     this.acceptor = layers.acceptor();
     this.broadcast = layers.broadcast();
@@ -74,7 +72,8 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     this.settings = settings;
     this.machine = replica.machine();
     this.views = new MachineSnapshots(context, machine, snapshots);
-    this.intake = new MachineIntake(replication, views);
+    this.intake = new MachineIntake(
+        replication, views, snapshots, layers.stable() ? journal : JournaledLog.NONE);
     this.turns = replica.snapshotTurns();
     this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
     broadcast.deliverTo(intake);
@@ -97,7 +96,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   void beforeApply(Value value) {
-    restoreOnce();
+    intake.restoreOnce();
     intake.awaitRoom();
     policy.applied(value.size());
   }
@@ -125,22 +124,12 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     configurations.recover(record);
     acceptor.recover(record);
     broadcast.recover(record);
-    replica.applyBeyond(Math.max(LEAST_READ_AHEAD, snapshots.logMemory() / 4));
-  }
-
-  /** Begins to restore the newest snapshot, if there is one, before the first value is applied. */
-  private void restoreOnce() {
-    if (!restored) {
-      restored = true;
-      snapshots.newest()
-          .ifPresent(newest -> firstEras = Optional.of(intake.startFrom(newest.last())));
-    }
+    replica.skips().applyBeyond(Math.max(LEAST_READ_AHEAD, snapshots.logMemory() / 4));
   }
 
   /** All records are replayed. Returns the last instance of the snapshot to begin with. */
   InstanceId replayed() {
-    restoreOnce();
-    firstEras.ifPresent(tracker::restored);
+    intake.restoreOnce().ifPresent(tracker::restored);
     return saved();
   }
 

@@ -115,6 +115,11 @@ public final class Replication {
     replica.deliver(instance, value);
   }
 
+  /** Runs {@code then} when the journal with which the node has started is applied. */
+  public void afterJournal(Runnable then) {
+    replica.journal().whenApplied(then);
+  }
+
   void onForward(NodeId from, ReplicationMessage.Forward forward, boolean isFull, OwnSpace space) {
     if (!space.hasRoomForForwarded()) {
       replica.onForward(from, forward, command -> false);
@@ -162,11 +167,11 @@ public final class Replication {
     } else if (message instanceof Decided m) { // learners get no 1c
       replica.onProposing(m.ballot());
     } else if (message instanceof Prepare m) {
-      replica.tellSkipped(from, m.from());
+      replica.skips().tellSkipped(from, m.from());
     } else if (message instanceof FetchDecisions m) {
-      replica.tellSkipped(from, m.from());
+      replica.skips().tellSkipped(from, m.from());
     } else if (message instanceof NodeProgress m) {
-      replica.tellSkipped(from, m.decided().next());
+      replica.skips().tellSkipped(from, m.decided().next());
     } else if (message instanceof SnapshotOffer) {
       feedCopy.offeredBy(from);
     } else if (message instanceof ConfigurationActive) { // it also asks for the progress

@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.replication.Limits;
 import io.synod.node.finding.Concerns;
@@ -21,45 +22,52 @@ import java.util.function.Function;
  * @param refusedLimits says why this node cannot work with certain limits, and what to do
  * @param concerns adds the problems and warnings of the process to those of the node
  * @param inHost empty for a single node
+ * @param journal has the backlog of the state machine that does not fit into memory
  */
 public record Surroundings(
     PeerNetwork network, OwnSpace space, PassiveAcceptors passives, Optional<NodeSettings> settings,
     SortedMap<String, String> equalAtFounders, Function<Limits, Optional<String>> refusedLimits,
-    Consumer<Concerns> concerns, Optional<InHost> inHost, MachineRunner runner) {
+    Consumer<Concerns> concerns, Optional<InHost> inHost, MachineRunner runner,
+    JournaledLog journal) {
   /** For a node that has nothing but its layers. */
   public static Surroundings none() {
     return new Surroundings(PeerNetwork.BY_ID, OwnSpace.ENOUGH, PassiveAcceptors.NONE,
         Optional.empty(), new TreeMap<>(), limits -> Optional.empty(), concerns -> {},
-        Optional.empty(), MachineRunner.AT_ONCE);
+        Optional.empty(), MachineRunner.AT_ONCE, JournaledLog.NONE);
   }
 
   public Surroundings with(PeerNetwork other) {
-    return new Surroundings(
-        other, space, passives, settings, equalAtFounders, refusedLimits, concerns, inHost, runner);
+    return new Surroundings(other, space, passives, settings, equalAtFounders, refusedLimits,
+        concerns, inHost, runner, journal);
   }
 
   public Surroundings with(OwnSpace other) {
     return new Surroundings(network, other, passives, settings, equalAtFounders, refusedLimits,
-        concerns, inHost, runner);
+        concerns, inHost, runner, journal);
   }
 
   public Surroundings with(PassiveAcceptors other) {
-    return new Surroundings(
-        network, space, other, settings, equalAtFounders, refusedLimits, concerns, inHost, runner);
+    return new Surroundings(network, space, other, settings, equalAtFounders, refusedLimits,
+        concerns, inHost, runner, journal);
   }
 
   public Surroundings with(NodeSettings own) {
     return new Surroundings(network, space, passives, Optional.of(own), equalAtFounders,
-        refusedLimits, concerns, inHost, runner);
+        refusedLimits, concerns, inHost, runner, journal);
   }
 
   public Surroundings with(InHost host) {
     return new Surroundings(network, space, passives, settings, equalAtFounders, refusedLimits,
-        concerns, Optional.of(host), runner);
+        concerns, Optional.of(host), runner, journal);
   }
 
   public Surroundings with(MachineRunner other) {
     return new Surroundings(network, space, passives, settings, equalAtFounders, refusedLimits,
-        concerns, inHost, other);
+        concerns, inHost, other, journal);
+  }
+
+  public Surroundings with(JournaledLog own) {
+    return new Surroundings(network, space, passives, settings, equalAtFounders, refusedLimits,
+        concerns, inHost, runner, own);
   }
 }

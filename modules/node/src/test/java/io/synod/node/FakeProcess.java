@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.membership.DiskState;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
@@ -26,7 +27,7 @@ final class FakeProcess implements PeerNetwork, OwnSpace {
   NodeCore core(ProtocolStack layers) {
     return new NodeCore(layers, new Surroundings(this, this, passives, Optional.empty(),
         new TreeMap<>(), limits -> Optional.empty(), given -> concerns = given,
-        Optional.empty(), MachineRunner.AT_ONCE));
+        Optional.empty(), MachineRunner.AT_ONCE, JournaledLog.NONE));
   }
 
   @Override

@@ -53,7 +53,6 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.machine.Call;
 import io.synod.replication.machine.Deadline;
 import io.synod.replication.machine.MachineCalls;
 import io.synod.replication.machine.MachineReports;
@@ -95,6 +94,7 @@ public final class Replica implements ReplicatedStateMachine {
   private final MachineReports reports;
   private final Throttle throttle;
   private final OriginProposal origin;
+  private final ReplayedJournal journal;
   private final LeaderForwarder forwarder;
   private final ForwardReceipts receipts;
   private final ReadService readService;
@@ -115,7 +115,6 @@ public final class Replica implements ReplicatedStateMachine {
   private OptionalLong refusedNanos = OptionalLong.empty();
   private Optional<Consumers> consumers = Optional.empty();
   /** The end of this node's log at its start. No read shows an earlier state. */
-  private InstanceId startedAt = InstanceId.NONE;
   private boolean isSweepDue;
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
@@ -147,6 +146,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.machine = new MachineSide(settings, calls, user, sessions.table(), callers,
         new MachineSide.Outside(node::isDiskFull, node::logMemory));
     this.reports = new MachineReports(context, calls, machine::applied, formats, members);
+    this.journal = new ReplayedJournal(machine);
     this.origin = new OriginProposal(context, broadcast, machine);
     this.keepAlive = new KeepAlive(machine, forwarder, node::nowMillis);
     this.limits = new LimitsUpdate(context, broadcast, machine, forwarder, node::refusal);
@@ -176,16 +176,19 @@ public final class Replica implements ReplicatedStateMachine {
     return retransmission(resend).unless(receipts::areUnderWay);
   }
 
-  /** Before the start: applies the log that is delivered, except for its last bytes. */
-  public void applyBeyond(long bytes) {
-    skips.applyBeyond(bytes);
+  public CommandSkipper skips() {
+    return skips;
   }
 
-  /** This node's log is delivered. */
+  public ReplayedJournal journal() {
+    return journal;
+  }
+
+  /** The journal is replayed. */
   public void start() {
     skips.start();
-    startedAt = machine.handed();
-    machine.calls().append(Call.marker(origin::start));
+    journal.start(broadcast.decided(), broadcast.delivered());
+    journal.whenApplied(origin::start);
     notes.endOfTurn();
     Schedule.EXPIRE_REQUESTS.repeat(context.timers(), this::tick);
   }
@@ -317,7 +320,7 @@ public final class Replica implements ReplicatedStateMachine {
           + members.get()));
     } else {
       readService.read(
-          mode, InstanceId.max(minIndex, startedAt), query, deadline(then).end(), then);
+          mode, InstanceId.max(minIndex, journal.end()), query, deadline(then).end(), then);
     }
   }
 
@@ -463,6 +466,7 @@ public final class Replica implements ReplicatedStateMachine {
   public void deliver(InstanceId instance, Value value) {
     forwarder.settled(value.size());
     skips.add(instance, value);
+    journal.delivered(instance);
     if (!skips.holdsBack()) {
       progress.delivered();
     }
@@ -516,13 +520,10 @@ public final class Replica implements ReplicatedStateMachine {
    * Tells a node which commands from instance {@code from} on are skipped. Called before anything
    * is sent from which the node can learn these instances.
    */
-  public void tellSkipped(NodeId node, InstanceId from) {
-    skips.tellSkipped(node, from);
-  }
-
   /** A snapshot has replaced the state. */
   public void restored() {
     skips.restored();
+    journal.delivered(machine.handed());
     machine.calls().betweenSlices(callers::restored);
     readService.onApplied();
   }

@@ -1,5 +1,6 @@
 package io.synod.runtime.node;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.membership.Membership;
 import io.synod.api.message.Message;
@@ -181,7 +182,9 @@ final class LogNode implements NodeKind<Node> {
         passives, Optional.of(OwnSettings.of(config, hidden.innermost(), certificate)),
         config.equalAtAllNodes(),
         limits -> FrameLimit.validationError(config, limits),
-        concerns -> addWarnings(concerns, hidden), inHost, worker));
+        concerns -> addWarnings(concerns, hidden), inHost, worker,
+        storage().durable() ? output().readOn(environment.snapshots()::atStore)
+            : JournaledLog.NONE));
     extras = new MachineExtras(core.replication().calls(), layers.machine(), layers.snapshots(),
         environment.commons().stateBytes());
     output().connect(passives, core.peers()::sendsTo, measurements);
@@ -355,14 +358,14 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public void whenRestored(Runnable then) {
-    core.replication().calls().append(Call.marker(() -> {
+    core.replication().afterJournal(() -> {
       try {
         environment.started(storage());
       } catch (StorageException e) {
         throw new UncheckedIOException(e);
       }
       then.run();
-    }));
+    });
   }
 
   @Override
@@ -388,7 +391,7 @@ final class LogNode implements NodeKind<Node> {
     MachineCalls calls = core.replication().calls();
     Call background = Call.of("background()", () -> core.layers().machine().background(node),
         listener -> listener.ifPresent(notifier::addReplaceable));
-    threads.loop().post(() -> calls.append(Call.marker(() -> calls.ask(background))));
+    threads.loop().post(() -> core.replication().afterJournal(() -> calls.ask(background)));
     return node;
   }
 

@@ -51,6 +51,7 @@ final class Replay {
   }
 
   private void recover(long position, ByteBuffer bytes) throws StorageException {
+    int length = bytes.remaining();
     DurableRecord record;
     try {
       record = codec.decodeRecord(bytes);
@@ -61,7 +62,7 @@ final class Replay {
     if (records == 0) {
       needed = record.needsSnapshot();
     }
-    output.recovered(record, position);
+    output.stored(record, position, length);
     core.accept(record);
     records++;
   }

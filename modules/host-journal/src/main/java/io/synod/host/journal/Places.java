@@ -47,6 +47,10 @@ final class Places {
     return first == null;
   }
 
+  boolean hasUpTo(long position) {
+    return !isEmpty() && first.position <= position;
+  }
+
   /** -1 if the queue is empty. */
   long lastPosition() {
     return isEmpty() ? -1 : last.position;

@@ -55,6 +55,10 @@ final class RecordPlaces {
     return cold.isEmpty() && main.isEmpty();
   }
 
+  boolean hasUpTo(long position) {
+    return cold.hasUpTo(position) || main.hasUpTo(position);
+  }
+
   /** These copies replace all of the cold journal, or else the oldest records of the main one. */
   void moved(Places copies, boolean rewritten) {
     if (rewritten) {
@@ -64,14 +68,14 @@ final class RecordPlaces {
     copies.copy().drainTo(copy -> add(copy, true));
   }
 
-  /** Reads the next records, until they have that size. Blocks. */
-  List<Loaded> read(long owner, Selection.Readers readers, long pieceBytes)
+  /** Reads the next records, until they have that size, but none after {@code last}. Blocks. */
+  List<Loaded> read(long owner, Selection.Readers readers, long pieceBytes, long last)
       throws StorageException {
     boolean isCold = !cold.isEmpty();
     Places from = isCold ? cold : main;
     Deque<Place> wanted = new ArrayDeque<>();
     long bytes = 0;
-    while (bytes < pieceBytes && !from.isEmpty()) {
+    while (bytes < pieceBytes && from.hasUpTo(last)) {
       wanted.add(from.remove());
       bytes += Span.size(wanted.getLast().length());
     }

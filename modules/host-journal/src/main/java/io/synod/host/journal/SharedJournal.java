@@ -6,6 +6,7 @@ import io.synod.host.journal.SharedRecord.Kind;
 import io.synod.host.journal.Step.Purpose;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The journals of many owners in one, so that one force serves all of them. An owner is a number
@@ -16,7 +17,7 @@ import java.util.Optional;
  * #collect}. Only one collection runs at a time.
  *
  * <p>Not thread-safe: one lock must guard this object, its views and its steps. Only {@link
- * Step#work} and the replay of a view need no lock.
+ * Step#work}, and the replay and the reader of a view, need no lock.
  */
 public final class SharedJournal {
   private static final long PIECE_BYTES = 256 << 10;
@@ -28,9 +29,14 @@ public final class SharedJournal {
   private boolean busy;
   private long room = Long.MAX_VALUE;
 
-  /** Runs each read of a replay, while no other read and no collection runs. */
+  /** Runs each read of a view, while no other read and no collection runs. */
   public interface Guard {
     void run(Step.Work read) throws StorageException;
+
+    /** Within a read: looks at the shared journal, under its lock. */
+    default <T> T locked(Supplier<T> look) {
+      return look.get();
+    }
   }
 
   /**

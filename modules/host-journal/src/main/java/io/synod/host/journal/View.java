@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The journal of one owner. Its positions are those of the main journal. */
 final class View implements Journal {
@@ -49,11 +50,30 @@ final class View implements Journal {
   private void read(RecordPlaces records, List<RecordPlaces.Loaded> piece) throws StorageException {
     refuseIfUnwritable();
     if (!records.isEmpty()) {
-      piece.addAll(records.read(owner.number, source.readers, source.pieceBytes));
+      piece.addAll(records.read(owner.number, source.readers, source.pieceBytes, Long.MAX_VALUE));
     }
     if (records.isEmpty()) {
       owner.unread = null;
     }
+  }
+
+  /** Positions of other owners are passed over. The visitor runs within the guard. */
+  @Override
+  public Optional<Reader> reader() {
+    return Optional.of((first, upTo, visitor) -> source.guard.run(() -> {
+      RecordPlaces records =
+          source.guard.locked(() -> owner.view == this ? owner.places.copy() : null);
+      if (records == null) {
+        throw notOpen();
+      }
+      records.dropBefore(first);
+      while (records.hasUpTo(upTo)) {
+        for (RecordPlaces.Loaded record
+            : records.read(owner.number, source.readers, source.pieceBytes, upTo)) {
+          visitor.record(record.position(), record.body());
+        }
+      }
+    }));
   }
 
   @Override

@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.storage.ForwardingJournal;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +87,31 @@ class SharedJournalTest {
       assertThat(disks.main().bytes() + disks.cold().bytes()).isLessThan(LIMITS.collectAbove());
     }
     assertThat(replayed(disks.recover().view(2))).isEqualTo(written);
+  }
+
+  @Test
+  void aViewReadsItsOwnRecordsInBothJournals() throws Exception {
+    Journal idle = opened(2);
+    idle.append(bytes("before"));
+    long cold = idle.append(bytes("cold"));
+    work(20);
+    long main = idle.append(bytes("main"));
+    busy.append(bytes("of another owner"));
+    idle.sync(new Journal.SyncListener() {
+      @Override
+      public void durable(long position) {}
+
+      @Override
+      public void failed(StorageException cause) {
+        throw new AssertionError(cause);
+      }
+    });
+    idle.append(bytes("not durable"));
+    Map<Long, ByteBuffer> found = new TreeMap<>();
+
+    idle.reader().orElseThrow().read(cold, main + 1, found::put);
+
+    assertThat(found).isEqualTo(Map.of(cold, bytes("cold"), main, bytes("main")));
   }
 
   @Test

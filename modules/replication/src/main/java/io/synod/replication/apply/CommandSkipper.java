@@ -148,21 +148,31 @@ public final class CommandSkipper {
 
   /** Applies the decision when it is known which commands to skip in it. */
   public void add(InstanceId instance, Value value) {
-    if (value.kind() == Value.Kind.BATCH && value.size() >= Batch.HEADER
-        && Batch.timeMillis(value) > deliveredMillis && Batch.isWellFormed(value)) {
-      deliveredMillis = Batch.timeMillis(value);
-    }
+    noteTime(value);
     if (!reading && requests.isEmpty() && waiting.isEmpty()) {
       machine.deliver(instance, value);
       return;
     }
     waiting.add(new Decision(instance, value));
     waitingBytes += value.size();
-    if (isBatch(value)) {
-      Batch.forEach(value, (index, entry) -> lookAhead(instance, entry));
-    }
+    preview(instance, value);
     if (!reading) {
       proceed();
+    }
+  }
+
+  /** Looks at a decision that is applied later: it may skip an earlier command. */
+  public void preview(InstanceId instance, Value value) {
+    if (isBatch(value)) {
+      noteTime(value);
+      Batch.forEach(value, (index, entry) -> lookAhead(instance, entry));
+    }
+  }
+
+  private void noteTime(Value value) {
+    if (value.kind() == Value.Kind.BATCH && value.size() >= Batch.HEADER
+        && Batch.timeMillis(value) > deliveredMillis && Batch.isWellFormed(value)) {
+      deliveredMillis = Batch.timeMillis(value);
     }
   }
 

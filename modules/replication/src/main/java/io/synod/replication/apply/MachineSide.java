@@ -3,6 +3,7 @@ package io.synod.replication.apply;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
@@ -27,13 +28,14 @@ public final class MachineSide {
   /** The memory of a waiting value besides its bytes. */
   private static final int VALUE_OVERHEAD = 128;
   private static final int PART_OF_LOG_MEMORY = 8;
-  private static final long LEAST_BACKLOG = 64 << 10;
+  private static final FixedLimit LEAST_BACKLOG = new FixedLimit(64 << 10, 2 << 10);
   private static final long MOST_BACKLOG = 64 << 20;
 
   private final MachineCalls calls;
   private final Applier applier;
   private final Applier.Callers callers;
   private final Outside outside;
+  private final long leastBacklog;
   private final TreeSet<LogPosition> skipped = new TreeSet<>();
   private final List<Listener> listeners = new ArrayList<>();
   private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
@@ -63,6 +65,7 @@ public final class MachineSide {
     this.calls = calls;
     this.callers = callers;
     this.outside = outside;
+    this.leastBacklog = LEAST_BACKLOG.in(settings);
     this.applier = new Applier(machine, sessions, new ToInstance(),
         settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis(), () -> applying.isDiskFull);
     applier.raiseTokens(settings.get(TokenFloor.FIRST));
@@ -119,7 +122,7 @@ public final class MachineSide {
   }
 
   public long backlogLimit() {
-    return Math.max(LEAST_BACKLOG,
+    return Math.max(leastBacklog,
         Math.min(MOST_BACKLOG, outside.logMemory().getAsLong() / PART_OF_LOG_MEMORY));
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Makes a {@link SharedJournal} thread-safe, and collects its garbage on a thread that exists only
@@ -31,7 +32,7 @@ final class JournalDriver {
   private final ThreadPoolExecutor collector;
   /** Guards {@code shared}, its views, and the writes to the fields below. */
   private final Object lock = new Object();
-  /** Held during a collection, and a read of a replay; taken before {@code lock}. */
+  /** Held during a collection, and a read of a view; taken before {@code lock}. */
   private final Object task = new Object();
   private final AtomicReference<StorageException> failure = new AtomicReference<>();
   private volatile boolean closed;
@@ -62,7 +63,7 @@ final class JournalDriver {
       synchronized (lock) {
         refuseIfStopped();
         if (!shared.needsReload(owner)) {
-          return new LockedView(shared.view(owner, this::read));
+          return new LockedView(shared.view(owner, new Reads()));
         }
         reload = shared.reload(owner);
       }
@@ -278,11 +279,30 @@ final class JournalDriver {
     }
   }
 
+  private final class Reads implements SharedJournal.Guard {
+    @Override
+    public void run(Step.Work piece) throws StorageException {
+      read(piece);
+    }
+
+    @Override
+    public <T> T locked(Supplier<T> look) {
+      synchronized (lock) {
+        return look.get();
+      }
+    }
+  }
+
   private final class LockedView implements Journal {
     private final Journal view;
 
     LockedView(Journal view) {
       this.view = view;
+    }
+
+    @Override
+    public Optional<Reader> reader() {
+      return view.reader();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.synod.runtime.node.io;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
@@ -9,10 +10,13 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.codec.KryoCodec;
 import io.synod.node.DurabilityRule;
+import io.synod.node.JournalValues;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.serving.LoopTask;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -27,6 +31,8 @@ import java.util.function.Supplier;
  */
 public final class ProcessOutput implements DurabilityRule.Output {
   private static final long NONE = -1;
+  /** The index of the journal has an entry for so many bytes. */
+  private static final int SPAN_BYTES = 64 << 10;
 
   private final Journal journal;
   private final Transport transport;
@@ -39,9 +45,12 @@ public final class ProcessOutput implements DurabilityRule.Output {
   private Predicate<NodeId> sendsTo = id -> true;
   private BooleanSupplier needsVotesOfPeers = () -> false;
   private LongSupplier turns = () -> 0;
+  private Optional<Reading> reading = Optional.empty();
   private long checkpoint = NONE;
   /** Written by the journal's thread. */
   private volatile long forced;
+
+  private record Reading(JournalValues values, JournalReads reads) {}
 
   /** With {@code poster}, which puts a task into the queue of the event loop, from any thread. */
   public ProcessOutput(
@@ -88,6 +97,16 @@ public final class ProcessOutput implements DurabilityRule.Output {
     turns = turn;
   }
 
+  /**
+   * Called once, before the replay: lets the node read its journal on that thread, if the journal
+   * has a reader.
+   */
+  public JournaledLog readOn(Executor thread) {
+    reading = journal.reader().map(reader -> new JournalReads(reader, thread, poster))
+        .map(reads -> new Reading(new JournalValues(effects, reads, SPAN_BYTES), reads));
+    return reading.<JournaledLog>map(Reading::values).orElse(JournaledLog.NONE);
+  }
+
   /** What the algorithms of the node use. */
   public DurabilityRule effects() {
     return effects;
@@ -98,10 +117,13 @@ public final class ProcessOutput implements DurabilityRule.Output {
     return codecs.get();
   }
 
-  /** A record was replayed: a checkpoint makes older records unnecessary. */
-  public void recovered(DurableRecord record, long position) {
+  /** The journal has that record, which was replayed or appended. */
+  public void stored(DurableRecord record, long position, int bytes) {
     if (record.startsSegment()) {
       checkpoint = position;
+    }
+    if (reading.isPresent()) {
+      reading.get().values.add(record, position, bytes);
     }
   }
 
@@ -111,9 +133,13 @@ public final class ProcessOutput implements DurabilityRule.Output {
       measurements.voted(votes.first(), votes.values().size());
     }
     if (record.startsSegment()) {
-      checkpoint = journal.appendCheckpoint(codec().encodeRecord(record));
+      ByteBuffer whole = codec().encodeRecord(record);
+      int bytes = whole.remaining();
+      stored(record, journal.appendCheckpoint(whole), bytes);
     } else {
-      journal.appendParts(codec().encodeRecordInParts(record));
+      List<ByteBuffer> parts = codec().encodeRecordInParts(record);
+      int bytes = Journal.length(parts);
+      stored(record, journal.appendParts(parts), bytes);
     }
   }
 
@@ -170,8 +196,12 @@ public final class ProcessOutput implements DurabilityRule.Output {
 
   @Override
   public void deleteBeforeCheckpoint() throws StorageException {
-    if (checkpoint != NONE) {
-      journal.dropBefore(checkpoint);
+    long position = checkpoint;
+    if (position != NONE && reading.isPresent()) {
+      reading.get().values.dropBeforeCheckpoint();
+      reading.get().reads.afterReads(() -> journal.dropBefore(position));
+    } else if (position != NONE) {
+      journal.dropBefore(position);
     }
   }
 

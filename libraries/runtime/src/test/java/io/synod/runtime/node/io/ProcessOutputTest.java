@@ -287,7 +287,7 @@ class ProcessOutputTest {
 
   @Test
   void aReplayedCheckpointCountsToo() throws Exception {
-    output.recovered(checkpoint(), 7);
+    output.stored(checkpoint(), 7, 0);
     effects.dropBeforeCheckpoint();
     endTurn();
 

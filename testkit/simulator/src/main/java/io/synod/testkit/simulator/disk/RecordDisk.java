@@ -1,5 +1,7 @@
 package io.synod.testkit.simulator.disk;
 
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
 import java.nio.ByteBuffer;
 
 /** Where the records of one node go: a disk of its own, or its part of the journal of a host. */
@@ -14,4 +16,7 @@ public interface RecordDisk {
   void sync(SimulatedDisk.ForceListener listener);
 
   void dropBeforeCheckpoint();
+
+  /** As {@link Journal.Reader#read}. */
+  void read(long first, long last, Journal.Visitor visitor) throws StorageException;
 }

@@ -2,7 +2,9 @@ package io.synod.testkit.simulator.disk;
 
 import io.synod.api.effect.EventLog;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.serving.space.DiskSpace;
 import io.synod.testkit.simulator.FaultKind;
@@ -207,6 +209,19 @@ public final class SimulatedDisk implements RecordDisk {
   void dropBefore(long position) {
     dropBefore = position;
     drop();
+  }
+
+  @Override
+  public void read(long first, long last, Journal.Visitor visitor) throws StorageException {
+    Invariant.check(last <= durable, "record %s is read, but only %s are durable", last, durable);
+    for (long position = first; position <= last; position++) {
+      visitor.record(position, journal.read(position));
+    }
+  }
+
+  /** The position of the first record that a replay visits. */
+  public long oldest() {
+    return journal.oldest();
   }
 
   JournalImage journal() {

@@ -11,12 +11,14 @@ import java.util.function.Consumer;
 /** The records of one replica, in its view of the shared journal. */
 final class ReplicaRecords implements RecordDisk {
   private final Journal view;
+  private final Journal.Reader reader;
   private long appended;
   private long checkpoint;
   private boolean forcing;
 
   ReplicaRecords(Journal view) {
     this.view = view;
+    this.reader = view.reader().orElseThrow();
   }
 
   void replay(Consumer<ByteBuffer> visitor) throws StorageException {
@@ -71,6 +73,11 @@ final class ReplicaRecords implements RecordDisk {
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public void read(long first, long last, Journal.Visitor visitor) throws StorageException {
+    reader.read(first, last, visitor);
   }
 
   void close() {

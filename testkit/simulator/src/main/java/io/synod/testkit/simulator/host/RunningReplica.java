@@ -7,8 +7,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
-import io.synod.api.storage.DurableRecord;
-import io.synod.api.transport.MessageCodec;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
@@ -40,7 +38,6 @@ import io.synod.testkit.simulator.machine.MachineWithFiles;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.node.GatewayLoop;
-import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.node.SnapshotDriver;
@@ -133,6 +130,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       }
     });
     node = SimulatedReplica.of(variant, parts, Surroundings.none().with(network).with(heap())
+        .with(effects.readJournal(task -> world.simulator.after(
+            host.disk().main().background(0), () -> loop.post(task))))
         .with(new InHost(plan.level(), host.comparisons(), replica.forNode()))
         .with(machine.map(user -> host.machine().speed().runner(loop::post, user::calls))
             .orElse(MachineRunner.AT_ONCE)));
@@ -168,7 +167,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     SnapshotDriver.Site site = new SnapshotDriver.Site(stored.snapshots(),
         (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), this::snapshotCrashPoint,
         simulator.stream("files " + run), host.disk().main().space(run.node(), host.clock()::nanos),
-        SeededSettings.logMemory(group.variant().settings(), run.number()));
+        host.machine().logMemory(group.variant().settings(), run.number()));
     StateMachine state = plan.master().orElseGet(machine::orElseThrow);
     if (group.onDisk().isPresent()) {
       DiskParts parts = group.onDisk().get();
@@ -194,13 +193,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   }
 
   private void recover(ByteBuffer bytes) {
-    try {
-      DurableRecord record = world.codec.decodeRecord(bytes);
-      group.observer().recovered(run, record);
-      process.recover(record);
-    } catch (MessageCodec.MalformedException e) {
-      throw new IllegalStateException("the codec does not read the record that it wrote", e);
-    }
+    process.recover(effects.recovered(records.appended(), bytes));
   }
 
   private void turn(Runnable tasks) {

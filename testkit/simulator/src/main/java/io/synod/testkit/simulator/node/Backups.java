@@ -141,7 +141,7 @@ public record Backups(ClusterSpec spec, SimulatedNode node, Optional<DiskParts> 
 
   private SnapshotDriver open(SimulatedDisk disk, StateMachine machine) throws IOException {
     SnapshotDriver.Site site = new SnapshotDriver.Site(disk, (delay, turn) -> {}, () -> {},
-        spec.simulator().stream("founder"), DiskSpace.unlimited(node.id()), Long.MAX_VALUE);
+        spec.simulator().stream("founder"), DiskSpace.unlimited(node.id()), () -> Long.MAX_VALUE);
     return machine instanceof DiskStateMachine files
         ? SnapshotDriver.onDisk(site, UnaryOperator.identity(), files)
         : SnapshotDriver.inHeap(site);

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.node;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.Links;
 import io.synod.api.effect.MessageHandler;
@@ -10,16 +11,20 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.node.DurabilityRule;
+import io.synod.node.JournalValues;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.disk.RecordDisk;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.world.CrashSignal;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The simulated disk and network of a node. What is written and sent when is decided by the same
@@ -27,6 +32,9 @@ import java.util.Optional;
  * and is reported to the observers.
  */
 public final class SimulatedEffects implements Effects, DurabilityRule.Output {
+  /** Small, so that a read often needs several spans. */
+  private static final int SPAN_BYTES = 1 << 10;
+
   private final NodeRun run;
   private final RecordDisk disk;
   private final MessageCodec codec;
@@ -36,6 +44,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   private final Deque<Appended> unforced = new ArrayDeque<>();
   private final Deque<Forcing> forcing = new ArrayDeque<>();
   private final Deque<DurabilityRule.Sync> releasable = new ArrayDeque<>();
+  private Optional<JournalValues> values = Optional.empty();
   private long forced;
   private long steps;
   private boolean hasPersisted;
@@ -73,6 +82,39 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
     observer.persisted(run, record);
     hasPersisted = true;
     rule.persist(record);
+  }
+
+  /** Before the replay: lets the node read its journal. {@code later} runs a turn after a read. */
+  public JournaledLog readJournal(Consumer<Runnable> later) {
+    values = Optional.of(new JournalValues(this, work -> later.accept(result(work)), SPAN_BYTES));
+    return values.get();
+  }
+
+  private Runnable result(JournalValues.Work work) {
+    try {
+      return work.run((first, last, visitor) ->
+          disk.read(first, last, (position, bytes) -> visitor.accept(decode(codec, bytes))));
+    } catch (StorageException e) {
+      return () -> {
+        throw new UncheckedIOException(e);
+      };
+    }
+  }
+
+  static DurableRecord decode(MessageCodec codec, ByteBuffer bytes) {
+    try {
+      return codec.decodeRecord(bytes);
+    } catch (MessageCodec.MalformedException e) {
+      throw new IllegalStateException("the codec does not read the record that it wrote", e);
+    }
+  }
+
+  /** The replay has reached that record. */
+  public DurableRecord recovered(long position, ByteBuffer bytes) {
+    DurableRecord record = decode(codec, bytes);
+    values.ifPresent(index -> index.add(record, position, bytes.remaining()));
+    observer.recovered(run, record);
+    return record;
   }
 
   /** Whether this run has written any record. */
@@ -114,6 +156,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
 
   @Override
   public void deleteBeforeCheckpoint() {
+    values.ifPresent(JournalValues::dropBeforeCheckpoint);
     disk.dropBeforeCheckpoint();
   }
 
@@ -139,7 +182,10 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   @Override
   public void append(DurableRecord record) {
     crashPoint();
-    long position = disk.append(codec.encodeRecord(record), record.startsSegment());
+    ByteBuffer bytes = codec.encodeRecord(record);
+    int length = bytes.remaining();
+    long position = disk.append(bytes, record.startsSegment());
+    values.ifPresent(index -> index.add(record, position, length));
     if (run.stable()) {
       unforced.add(new Appended(position, record));
     } else {

@@ -1,10 +1,12 @@
 package io.synod.testkit.simulator.node;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SimulatedClock;
 import java.util.Collection;
+import java.util.function.LongSupplier;
 
 /**
  * A computer with all its restarts: what faults act on. A node, a node with atomic registers, or a
@@ -18,12 +20,24 @@ public abstract class SimulatedMachine {
   private NodeWatcher watcher = new NodeWatcher() {};
   private String failedAt = "";
   private String skipped = "";
+  private long mostLogMemory = Long.MAX_VALUE;
 
   protected SimulatedMachine(EventSimulator simulator, int index, NodeId id) {
     this.index = index;
     this.id = id;
     this.clock = new SimulatedClock(simulator, simulator.stream("clock " + id).nextLong(1L << 40));
     this.speed = new MachineSpeed(simulator, simulator.stream("speed " + id));
+  }
+
+  /** From now on, no log has more than so many bytes in memory. */
+  public void limitLogMemory(long bytes) {
+    mostLogMemory = bytes;
+  }
+
+  /** The memory for the log after that start of a replica. */
+  public LongSupplier logMemory(Settings settings, int start) {
+    long drawn = SeededSettings.logMemory(settings, start);
+    return () -> Math.min(drawn, mostLogMemory);
   }
 
   public final MachineSpeed speed() {

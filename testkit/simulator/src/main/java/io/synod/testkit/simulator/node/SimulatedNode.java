@@ -14,8 +14,8 @@ import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
-import io.synod.api.transport.MessageCodec;
 import io.synod.node.NodeCore;
+import io.synod.node.Surroundings;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.apply.ApplyFailedException;
@@ -238,8 +238,9 @@ public final class SimulatedNode extends SimulatedMachine
 
   private NodeProcess create(NodeProcess.Factory factory, NodeInputs inputs) {
     if (factory instanceof SimulatedReplica.Composer composer) {
-      return composer.create(inputs, transport,
-          speed().runner(task -> later(inputs.run(), 0, task), machine::calls));
+      return composer.create(inputs, Surroundings.none().with(transport)
+          .with(speed().runner(task -> later(inputs.run(), 0, task), machine::calls))
+          .with(effects.readJournal(task -> later(inputs.run(), disk.background(0), task))));
     }
     transport.reach(spec.ids().stream().collect(Collectors.toMap(peer -> peer, Addresses::of)));
     return factory.create(inputs);
@@ -269,7 +270,8 @@ public final class SimulatedNode extends SimulatedMachine
 
   private void takePart(boolean fresh) {
     try {
-      disk.replay(this::recover);
+      long[] position = {disk.oldest()};
+      disk.replay(bytes -> recover(position[0]++, bytes));
       snapshots.replayed();
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
@@ -331,24 +333,19 @@ public final class SimulatedNode extends SimulatedMachine
   private SnapshotDriver.Site site(NodeRun own) {
     return new SnapshotDriver.Site(disk, (delay, turn) -> later(own, delay, turn),
         this::snapshotCrashPoint, simulator.stream("files " + id() + " start " + starts),
-        disk.space(id(), clock()::nanos), SeededSettings.logMemory(spec.settings(), starts));
+        disk.space(id(), clock()::nanos), logMemory(spec.settings(), starts));
   }
 
-  private void recover(ByteBuffer bytes) {
+  private void recover(long position, ByteBuffer bytes) {
     effects.crashPoint();
-    DurableRecord record = decodeRecord(bytes);
-    observer.recovered(nodeRun, record);
+    DurableRecord record = effects.recovered(position, bytes);
     hasStoredSettings |= record instanceof DurableRecord.StoredSetting setting
         && setting.key().equals(Slot.RECONFIG.key());
     process.recover(record);
   }
 
   DurableRecord decodeRecord(ByteBuffer bytes) {
-    try {
-      return spec.codec().decodeRecord(bytes);
-    } catch (MessageCodec.MalformedException e) {
-      throw new IllegalStateException("the codec does not read the record that it wrote", e);
-    }
+    return SimulatedEffects.decode(spec.codec(), bytes);
   }
 
   @Override

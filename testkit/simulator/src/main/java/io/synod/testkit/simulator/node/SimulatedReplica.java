@@ -17,12 +17,10 @@ import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.LayerPlugins.LayerInputs;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
-import io.synod.node.peers.PeerNetwork;
 import io.synod.node.settings.NodeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.readlease.LeaseSettings;
-import io.synod.replication.machine.MachineRunner;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
@@ -74,12 +72,12 @@ public final class SimulatedReplica implements NodeProcess {
 
     @Override
     public NodeProcess create(NodeInputs world) {
-      return create(world, PeerNetwork.BY_ID, MachineRunner.AT_ONCE);
+      return create(world, Surroundings.none());
     }
 
-    NodeProcess create(NodeInputs world, PeerNetwork network, MachineRunner runner) {
+    NodeProcess create(NodeInputs world, Surroundings process) {
       AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-      return new Altered(parts, of(variant, parts, Surroundings.none().with(network).with(runner)));
+      return new Altered(parts, of(variant, parts, process));
     }
   }
 

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -48,7 +49,7 @@ public final class SnapshotDriver extends ForwardingSnapshots {
    * @param crashPoint is called before each change of a file, and around the commit of a snapshot
    */
   public record Site(SimulatedDisk disk, Later later, Runnable crashPoint, SeededRandom random,
-      DiskSpace space, long logMemory) {}
+      DiskSpace space, LongSupplier logMemory) {}
 
   private final Site site;
   private final BackgroundWork work;
@@ -102,8 +103,8 @@ public final class SnapshotDriver extends ForwardingSnapshots {
 
   private static SnapshotDriver started(Site site, BackgroundWork work, StatePlace place,
       Optional<QueuedArchive> logFiles) throws StorageException {
-    StoredSnapshots stored =
-        new StoredSnapshots(place, logFiles, site.space, site::logMemory, work, EventLog.NONE);
+    StoredSnapshots stored = new StoredSnapshots(
+        place, logFiles, site.space, site.logMemory::getAsLong, work, EventLog.NONE);
     stored.start();
     return new SnapshotDriver(site, work, stored, place);
   }
