@@ -139,6 +139,7 @@ class SabotageTest {
       stranger-taken                5 CONSENSUS small-limits,wrong-directory
       second-cluster                1 CLIENT emptied-founder
       quorums-unchecked             1 ERA refused-change
+      journal-unread                1 LIVENESS lagging-machine
       ready-too-early              12 LIVENESS rolling-restart
       """;
 
@@ -190,7 +191,7 @@ class SabotageTest {
       return Set.of(
           "Liveness", "EventuallyOneLeader", "LeaderDecidesInTime", "ProgressWithQuorum",
           "ProgressWithinTolerance", "StallIsReported", "BytesPerDecidedByte",
-          "ToleratesWhatItSays", "SteadyService")
+          "ToleratesWhatItSays", "SteadyService", "OwnJournalIsApplied")
           .contains(property) ? LIVENESS : CONSENSUS;
     }
   }

@@ -1,9 +1,12 @@
 package io.synod.testkit.mutation;
 
+import io.synod.api.broadcast.ForwardingBroadcast;
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.testkit.simulator.NodeParts;
@@ -11,7 +14,7 @@ import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 
-/** Mutants of learners that count votes themselves. */
+/** Mutants of learners. */
 final class LearnerMutants {
   private LearnerMutants() {}
 
@@ -21,7 +24,43 @@ final class LearnerMutants {
             "votes-of-any-ballot", "a learner counts votes of different ballots together",
             "a value is chosen by votes of one ballot (P, L)",
             parts -> countingAll(parts).process(
-                inner -> new AnyBallot(inner, parts.context().self()))));
+                inner -> new AnyBallot(inner, parts.context().self()))),
+        new Mutant(
+            "journal-unread", "a replica leaves its backlog to a peer, and never reads its journal",
+            "a node applies what is in its own journal",
+            parts -> parts.broadcast(WithoutJournal::new)));
+  }
+
+  /** Passes on a receiver that has no journal. */
+  private static final class WithoutJournal extends ForwardingBroadcast {
+    WithoutJournal(TotalOrderBroadcast inner) {
+      super(inner);
+    }
+
+    @Override
+    public void deliverTo(Receiver node) {
+      super.deliverTo(new Receiver() {
+        @Override
+        public long room() {
+          return node.room();
+        }
+
+        @Override
+        public boolean isAtPeer(long bytes) {
+          return node.isAtPeer(bytes);
+        }
+
+        @Override
+        public void prepare(InstanceId last, Runnable then) {
+          node.prepare(last, then);
+        }
+
+        @Override
+        public void restore(InstanceId last, Runnable then) {
+          node.restore(last, then);
+        }
+      });
+    }
   }
 
   private static NodeParts countingAll(NodeParts parts) {

@@ -28,7 +28,7 @@ public enum Aspect {
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",
           "GoalChoosesFit", "GoalReplacesUnfit", "LaggingLeaderLeaves", "OverloadIsRefused",
           "LeadersWorkEnds", "LastReplicaIsKept", "SlowMachineCostsNothing",
-          "SlowMachineIsReported",
+          "SlowMachineIsReported", "OwnJournalIsApplied",
           "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
           "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;

@@ -35,6 +35,7 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
         repaired(FaultKind.LAGGING_MACHINE, new LaggingMachines(this)::run),
         repaired(FaultKind.LAGGING_MACHINE, new UnequalMachines(this)::run),
         repaired(FaultKind.LAGGING_MACHINE, new ClientOverload(this)::run),
+        repaired(FaultKind.LAGGING_MACHINE, new LongBacklog(this)::run),
         repaired(FaultKind.RESTORED_BACKUP, clusters::restore),
         repaired(FaultKind.FORCED_CLUSTER, clusters::force),
         repaired(FaultKind.IMPORTED_STATE, clusters::importState),
