@@ -27,6 +27,7 @@ import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.Starting;
 import io.synod.runtime.node.StoppedNode;
 import io.synod.runtime.wiring.HostAssembly;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -266,18 +267,22 @@ public final class NodeBuilder {
    * may not know a leader at that time: commands then wait, or are rejected as unavailable. With
    * {@code synod-admin} and {@code synod.admin.listen}, it has an admin port until it is closed.
    *
+   * <p>If Spring or Guice is creating the node, and the replay waits for an object that they can
+   * provide only afterwards, this returns before the end of the replay. Requests then wait for it.
+   *
    * @throws InvalidConfigurationException with every error found
    * @throws StorageException when the store cannot be opened or read, also because the calling
    *     thread is interrupted, which it stays
    * @throws TransportException when the address is in use or cannot be bound
    */
   public Node start() throws InvalidConfigurationException, StorageException, TransportException {
-    Objects.requireNonNull(machine, "call stateMachine(…) before start()");
-    return StartFailures.explained(this::startNode);
+    return StartFailures.explained(() -> begin(Runnable::run).awaitReplayIfPossible());
   }
 
-  private Node startNode()
+  /** As {@link TwoStepStart#begin}. */
+  Starting<Node> begin(Executor handOver)
       throws InvalidConfigurationException, StorageException, TransportException {
+    Objects.requireNonNull(machine, "call stateMachine(…) before start()");
     NodeAssembly assembly = startable();
     NodeConfig config = assembly.config();
     if (config.variant().keepsRegisters()) {
@@ -292,11 +297,12 @@ public final class NodeBuilder {
     Optional<AdminLibrary.Port> admin = adminPort(config);
     List<NodeObserver> all = new ArrayList<>(observers);
     admin.ifPresent(port -> all.addAll(port.observersOfNode()));
-    return NodeStarter.start(assembly, machine, imported, executor, all, node -> {
-      if (admin.isPresent()) {
-        admin.get().serve(node);
-      }
-    });
+    Starting<Node> starting =
+        NodeStarter.start(assembly, machine, imported, executor, all, handOver);
+    if (admin.isPresent()) {
+      admin.get().serve(starting.node());
+    }
+    return starting;
   }
 
   /**

@@ -73,40 +73,44 @@ public class SynodAutoConfiguration {
     static class WithOwnHost {}
   }
 
-  /** The node of this application. Blocks until the node has replayed its journal. */
-  @Bean(destroyMethod = "close")
+  /** The node of this application. {@link MachineStart} waits for the replay of its journal. */
+  @Bean(name = MachineStart.NODE, destroyMethod = "close")
   @ConditionalOnBean(StateMachine.class)
   @ConditionalOnMissingBean
   Node synodNode(
       StateMachine machine, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others, ApplicationStart start) throws Exception {
+      TestContexts others, ApplicationStart start, MachineStart gate) throws Exception {
     NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(start::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
-    return builder.start();
+    return gate.start(builder);
   }
 
   /** The host of this application. Its replicas start in the background. */
-  @Bean(destroyMethod = "close")
+  @Bean(name = MachineStart.HOST, destroyMethod = "close")
   @ConditionalOnBean(GroupMachines.class)
   @ConditionalOnMissingBean
   Host synodHost(
       GroupMachines machines, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others, ApplicationStart start) throws Exception {
-    HostBuilder builder =
-        Synod.host().machines(machines::create).applicationHealth(start::health);
+      TestContexts others, ApplicationStart start, MachineStart gate) throws Exception {
+    HostBuilder builder = Synod.host().applicationHealth(start::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
-    return builder.start();
+    return gate.start(builder, machines);
   }
 
   @Bean
   static ApplicationStart synodApplicationStart(ConfigurableApplicationContext application) {
     return new ApplicationStart(application);
+  }
+
+  @Bean
+  static MachineStart synodMachineStart(ConfigurableApplicationContext application) {
+    return new MachineStart(application.getBeanFactory());
   }
 
   @Bean
@@ -129,9 +133,12 @@ public class SynodAutoConfiguration {
 
   @Bean
   SmartInitializingSingleton synodLiveness(ObjectProvider<Node> nodes, ObjectProvider<Host> hosts,
-      ConfigurableApplicationContext application) {
-    return () -> Stream.concat(nodes.stream().map(Node::stopped), hosts.stream().map(Host::stopped))
-        .forEach(stopped -> NodeLiveness.watch(stopped, application));
+      ConfigurableApplicationContext application, MachineStart start) {
+    return () -> {
+      Stream.concat(nodes.stream().map(Node::stopped), hosts.stream().map(Host::stopped))
+          .forEach(stopped -> NodeLiveness.watch(stopped, application));
+      start.awaitReplay();
+    };
   }
 
   /** Makes the application ready only while its node or host is. */

@@ -12,6 +12,7 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.NewClusterFounder;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.ListenAddress;
+import io.synod.runtime.node.loop.MachineThread;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.monitor.StoreWatch;
@@ -26,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Starts a node from its configuration. Each method blocks until the node has applied its journal
+ * Starts a node from its configuration. Each method blocks until the node has read its journal
  * and listens. Without {@code callers}, a thread of the node completes its stages.
  */
 public final class NodeStarter {
@@ -34,27 +35,27 @@ public final class NodeStarter {
 
   private NodeStarter() {}
 
-  /** Gets a node that takes part in the protocol, while its state machine may still restore. */
-  public interface Listening<N> {
-    void accept(N node) throws TransportException;
-  }
-
   /** Does a part of the first start in this JVM ahead, for a program with an idle processor. */
   public static void warmUp() {
     Rehearsal.playOnce();
   }
 
-  /** Starts a node with a log. {@code imported} is for {@link StateImport}. */
-  public static Node start(
+  /**
+   * Starts a node with a log.
+   *
+   * @param imported is for {@link StateImport}
+   * @param handOver runs the tasks that pass work to the thread of the state machine
+   */
+  public static Starting<Node> start(
       NodeAssembly given, StateMachine machine,
       Optional<Callable<? extends StateMachine>> imported, Optional<Executor> callers,
-      List<NodeObserver> observers, Listening<Node> listening)
+      List<NodeObserver> observers, Executor handOver)
       throws InvalidConfigurationException, StorageException, TransportException {
     NodeAssembly assembly = given.listeningAt(ListenAddress.free(given.config()));
     Rehearsal.playOnce();
     LogNode.Composer composer =
         imported.isPresent() ? StateImport.runIfDue(assembly, imported.get()) : assembly::compose;
-    return start(assembly.config(), callers, listening, (threads, certificate) ->
+    return start(assembly.config(), callers, handOver, (threads, certificate) ->
         LogNode.open(assembly.config(), composer, machine, new Measurements(observers),
             threads, certificate, Commons.alone()));
   }
@@ -63,8 +64,9 @@ public final class NodeStarter {
   public static AbdNode startAbd(NodeAssembly assembly, Optional<Executor> callers)
       throws StorageException, TransportException {
     PeerAddress listen = ListenAddress.free(assembly.config());
-    return start(assembly.config(), callers, node -> {},
-        (threads, certificate) -> RegisterNode.open(assembly.listeningAt(listen), threads));
+    return start(assembly.config(), callers, Runnable::run,
+        (threads, certificate) -> RegisterNode.open(assembly.listeningAt(listen), threads))
+        .awaitReplay();
   }
 
   /** Writes the store that a node with a log starts from; see {@link BackupRestorer#restore}. */
@@ -80,11 +82,12 @@ public final class NodeStarter {
     return new StoppedNode(NewClusterFounder.open(assembly, machine));
   }
 
-  private static <N> N start(NodeConfig config, Optional<Executor> callers, Listening<N> listening,
-      NodeKind.Factory<N> factory) throws StorageException, TransportException {
+  private static <N> Starting<N> start(NodeConfig config, Optional<Executor> callers,
+      Executor handOver, NodeKind.Factory<N> factory) throws StorageException, TransportException {
     config.warnings().forEach(LOG::warn);
     CertificateWatch certificate = new CertificateWatch(config);
-    NodeThreads threads = NodeThreads.of(config, callers);
+    MachineThread machine = new MachineThread("synod-" + config.node() + "-machine");
+    NodeThreads threads = NodeThreads.of(config, callers, machine, handOver);
     NodeKind<N> node;
     try {
       node = factory.open(threads, certificate);
@@ -105,10 +108,7 @@ public final class NodeStarter {
     await(booted, shutdown);
     StoreWatch.start(node.storage());
     certificate.followUntil(shutdown.done());
-    N handle = node.handle(shutdown);
-    listening.accept(handle);
-    await(restored, shutdown);
-    return handle;
+    return new Starting<>(node.handle(shutdown), restored, shutdown, machine.thread());
   }
 
   /** The first task of the loop. */
@@ -128,7 +128,7 @@ public final class NodeStarter {
   }
 
   /** Blocks until that step of the start is done, or the node has ended. */
-  private static void await(CompletableFuture<Void> booted, Shutdown shutdown)
+  static void await(CompletableFuture<Void> booted, Shutdown shutdown)
       throws StorageException, TransportException {
     CompletableFuture.anyOf(booted, shutdown.done()).join();
     if (booted.isDone()) {

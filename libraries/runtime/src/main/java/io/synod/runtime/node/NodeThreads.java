@@ -23,14 +23,15 @@ record NodeThreads(
     Clock clock, LoopTimers timers, EventLoop loop, CallbackExecutor callbacks,
     CallerFutures completions, Executor machine, Executor outlet, boolean shared) {
   /** Does not start the loop. Without {@code callers}, a thread of the node runs the callbacks. */
-  static NodeThreads of(NodeConfig config, Optional<Executor> callers) {
+  static NodeThreads of(
+      NodeConfig config, Optional<Executor> callers, MachineThread machine, Executor outlet) {
     String name = "synod-" + config.node();
     Clock clock = new SystemClock();
     LoopTimers timers = new LoopTimers(clock);
     EventLoop loop = new EventLoop(name, timers, config.get(RuntimeSettings.SPIN).toNanos());
     CallbackExecutor callbacks = new CallbackExecutor("node " + config.node(), name, callers);
     return new NodeThreads(clock, timers, loop, callbacks, new CallerFutures(callbacks, loop),
-        new MachineThread(name + "-machine"), Runnable::run, false);
+        machine, outlet, false);
   }
 
   /** Ends the threads besides the loop, unless they are shared. */

@@ -20,7 +20,11 @@ public final class MachineThread implements Executor, AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** Loop thread only. */
+  public Thread thread() {
+    return thread;
+  }
+
+  /** One caller at a time. */
   @Override
   public void execute(Runnable task) {
     tasks.add(task);
