@@ -114,7 +114,6 @@ public final class Replica implements ReplicatedStateMachine {
   /** When a leader has refused entries that were not sent again yet. */
   private OptionalLong refusedNanos = OptionalLong.empty();
   private Optional<Consumers> consumers = Optional.empty();
-  /** The end of this node's log at its start. No read shows an earlier state. */
   private boolean isSweepDue;
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
@@ -145,7 +144,9 @@ public final class Replica implements ReplicatedStateMachine {
     this.callers = new WaitingCallers(openings, own, clients, progress);
     this.machine = new MachineSide(settings, calls, user, sessions.table(), callers,
         new MachineSide.Outside(node::isDiskFull, node::logMemory));
-    this.reports = new MachineReports(context, calls, machine::applied, formats, members);
+    this.reports = new MachineReports(context, calls, machine::applied, formats, members,
+        () -> node.voters().stream()
+            .filter(id -> id.equals(context.self()) || detector.hears(id)).toList());
     this.journal = new ReplayedJournal(machine);
     this.origin = new OriginProposal(context, broadcast, machine);
     this.keepAlive = new KeepAlive(machine, forwarder, node::nowMillis);
@@ -158,6 +159,7 @@ public final class Replica implements ReplicatedStateMachine {
         () -> node.isTimeMissing() || origin.isAwaited() || notes.areAwaited());
     machine.listen((commands, nanos) -> {
       throttle.applied(commands, nanos);
+      throttle.oweRest(reports.isAnyJoinerBehind(node.joining()) ? nanos : 0);
       readService.onApplied();
     });
   }
@@ -349,7 +351,7 @@ public final class Replica implements ReplicatedStateMachine {
     progress.forwarded();
     // A leader that cannot hand over must not lose the only copy of its backlog.
     boolean isFull = machine.room() == 0 && reports.lags(context.self());
-    forwarder.onForward(from, forward, isFull ? command -> false : hasRoom);
+    forwarder.onForward(from, forward, isFull || throttle.rests() ? command -> false : hasRoom);
   }
 
   /** Any message of another replica except {@link Forward}. */
@@ -516,10 +518,6 @@ public final class Replica implements ReplicatedStateMachine {
     return new GoalUpdate(context, machine, forwarder);
   }
 
-  /**
-   * Tells a node which commands from instance {@code from} on are skipped. Called before anything
-   * is sent from which the node can learn these instances.
-   */
   /** A snapshot has replaced the state. */
   public void restored() {
     skips.restored();

@@ -25,7 +25,8 @@ class SnapshotTurnsTest {
   private final LayerHarness harness = new LayerHarness();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final MachineReports reports = new MachineReports(context, Machines.calls(context),
-      () -> InstanceId.NONE, Formats.ofPeers((peer, feature) -> !peer.equals(N3)), () -> ALL);
+      () -> InstanceId.NONE, Formats.ofPeers((peer, feature) -> !peer.equals(N3)), () -> ALL,
+      () -> ALL);
 
   private SnapshotTurns ledBy(NodeId leader) {
     return new SnapshotTurns(context, reports, () -> ALL, () -> Optional.of(leader));

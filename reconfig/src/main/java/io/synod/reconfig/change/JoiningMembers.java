@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -166,13 +167,13 @@ final class JoiningMembers {
    */
   private Map<NodeId, Unfit> awaitedReplicas() {
     if (!kind.asksMembers() || !ServingReplicas.of(active, facts::factsOf).losesOneIn(wanted)) {
-      return Map.of();
+      return new TreeMap<>();
     }
     ServingReplicas next =
         ServingReplicas.of(wanted, id -> facts.factsSince(id, sinceNanos.getAsLong()));
     boolean isServed = !next.fit().stream().allMatch(this::isNew)
         || !next.fit().isEmpty() && next.unfit().keySet().stream().noneMatch(this::isNew);
-    return isServed ? Map.of() : next.unfit();
+    return isServed ? new TreeMap<>() : next.unfit();
   }
 
   /** Why the new members could decide commands, but not answer them. */

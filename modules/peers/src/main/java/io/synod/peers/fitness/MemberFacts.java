@@ -32,9 +32,9 @@ public record MemberFacts(
   /** How far its state machine has applied the log that it has. */
   public enum Machine {
     KEEPS_UP,
-    /** It serves with a delay, as under overload. */
+    /** It serves with a delay, as under overload, or all replicas are as slow. */
     BUSY,
-    /** It is seconds behind, or hangs, or has not applied what was decided before a request. */
+    /** It is seconds behind the others, or has not applied what they had before a request. */
     BEHIND,
     /** It has not answered since a request. */
     UNKNOWN

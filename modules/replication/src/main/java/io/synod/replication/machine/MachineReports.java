@@ -12,6 +12,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ public final class MachineReports {
   private final Supplier<InstanceId> applied;
   private final Formats formats;
   private final Supplier<Collection<NodeId>> replicas;
+  private final Supplier<Collection<NodeId>> rivals;
   private final Map<NodeId, Stamped<MachineReport>> heard = new TreeMap<>();
   private final Map<NodeId, Stamped<MachineReport>> told = new TreeMap<>();
   private final Map<NodeId, Stamped<MachineProgress>> progress = new TreeMap<>();
@@ -47,13 +49,16 @@ public final class MachineReports {
 
   private record Stamped<T>(T report, long nanos) {}
 
+  /** {@code rivals} are the replicas that vote or may lead, and that this one hears or is. */
   public MachineReports(NodeContext context, MachineCalls calls, Supplier<InstanceId> applied,
-      Formats formats, Supplier<Collection<NodeId>> replicas) {
+      Formats formats, Supplier<Collection<NodeId>> replicas,
+      Supplier<Collection<NodeId>> rivals) {
     this.context = context;
     this.calls = calls;
     this.applied = applied;
     this.formats = formats;
     this.replicas = replicas;
+    this.rivals = rivals;
   }
 
   public void takesSnapshot(boolean now) {
@@ -103,20 +108,26 @@ public final class MachineReports {
     return new MachineProgress(applied.get(), lagNanos());
   }
 
+  /** Whether one of these is no replica yet, and its state machine is behind. */
+  public boolean isAnyJoinerBehind(Collection<NodeId> wanted) {
+    return !wanted.isEmpty() && wanted.stream().anyMatch(
+        id -> !replicas.get().contains(id) && factOf(id) == Machine.BEHIND);
+  }
+
   public void onProgress(NodeId from, MachineProgress report) {
     progress.values().removeIf(last -> age(last) > VALID_NANOS);
     progress.put(from, new Stamped<>(report, context.clock().nanos()));
   }
 
-  /** How the state machine of that replica is, as far as it says so unasked. */
+  /**
+   * How the state machine of that replica is, as far as it says so unasked. It is behind only if
+   * another one does much better: a cluster in which all are slow alike still serves.
+   */
   public Machine factOf(NodeId replica) {
     if (!lags(replica)) {
       return Machine.KEEPS_UP;
     }
-    // An earlier release does not say how far it lags. If this replica lags too, that is overload.
-    boolean isBehind = recentProgress(replica).map(last -> last.report().lagNanos() >= LAG_NANOS)
-        .orElseGet(() -> !lagsNotably(context.self()));
-    return isBehind ? Machine.BEHIND : Machine.BUSY;
+    return lagOf(replica) >= bearableLag(best()) ? Machine.BEHIND : Machine.BUSY;
   }
 
   /**
@@ -134,9 +145,27 @@ public final class MachineReports {
           ? unasked : Machine.UNKNOWN;
     }
     MachineProgress report = answer.get().report();
-    InstanceId due = decidedAgo.apply(Math.min(nanosAgo, LAG_NANOS + age(answer.get())));
-    return report.applied().before(due) || report.lagNanos() >= LAG_NANOS
+    NodeId best = best();
+    boolean lacksDecided = report.applied()
+        .before(decidedAgo.apply(Math.min(nanosAgo, LAG_NANOS + age(answer.get()))));
+    boolean trailsBest = !lags(best) || recentProgress(best)
+        .filter(its -> report.applied().before(its.report().applied())).isPresent();
+    return lacksDecided && trailsBest || report.lagNanos() >= bearableLag(best)
         ? Machine.BEHIND : unasked;
+  }
+
+  private NodeId best() {
+    return rivals.get().stream().min(Comparator.comparingLong(this::lagOf)).orElse(context.self());
+  }
+
+  private long bearableLag(NodeId best) {
+    return Math.max(LAG_NANOS, 2 * lagOf(best));
+  }
+
+  /** An earlier release does not say how far it lags. If this one lags too, that is overload. */
+  private long lagOf(NodeId replica) {
+    return !lagsNotably(replica) ? 0 : recentProgress(replica).map(last -> last.report().lagNanos())
+        .orElseGet(() -> lagsNotably(context.self()) ? lagNanos() : LAG_NANOS);
   }
 
   private Optional<Stamped<MachineProgress>> recentProgress(NodeId replica) {

@@ -17,6 +17,9 @@ import java.util.function.LongSupplier;
  * <p>Each replica may have its equal share of one second of work in the log, and adds nothing while
  * its state machine lags. A burst reaches that share by {@link SlowStart}. A command that would
  * probably not be applied before its caller stops waiting does not enter the log.
+ *
+ * <p>A new member is no faster than the others, so it would never catch up under full load. While
+ * it works off its backlog, the leader lets commands use only half of the state machine's time.
  */
 public final class Throttle {
   /** The work that all replicas together may have in the log. */
@@ -38,6 +41,8 @@ public final class Throttle {
   /** What has entered the log, and is neither answered nor dropped. */
   private long commands;
   private long bytes;
+  /** When the state machine will have been idle for as long as it has worked for a new member. */
+  private long restsUntil;
   private OptionalLong closesAt = OptionalLong.empty();
   private Review last = new Review(0, 0, 0, 0, 0, Load.LIGHT);
 
@@ -68,11 +73,23 @@ public final class Throttle {
     this.backlogBytes = backlogBytes;
     this.maxCommand = context.settings().get(ReplicationSettings.MAX_COMMAND);
     this.start = new SlowStart(context.clock().nanos());
+    this.restsUntil = context.clock().nanos();
   }
 
   /** The state machine has needed that time for so many commands, of any node. */
   public void applied(long count, long nanos) {
     cost.add(count, nanos);
+  }
+
+  /** The state machine has just worked for that time, and is to be idle for as long. */
+  public void oweRest(long nanos) {
+    long now = context.clock().nanos();
+    restsUntil = now + Math.max(restsUntil - now, -nanos) + 2 * nanos;
+  }
+
+  /** Whether no command may enter the log, also none of another node. Short debts can wait. */
+  public boolean rests() {
+    return restsUntil - context.clock().nanos() >= MachineReports.NOTABLE_NANOS;
   }
 
   /** This node waits for its commands only until that time. Later calls change nothing. */
@@ -90,8 +107,9 @@ public final class Throttle {
     long lag = calls.lagNanos();
     start.shrinkIfDue(now, commands);
     Load load = load(lag);
-    last = new Review(now, load == Load.LAGGING ? 0 : Math.min(start.window(), share()),
-        mostBytes(), lag + (long) (commands * cost.nanos()), (long) cost.nanos(), load);
+    long most = load == Load.LAGGING || rests() ? 0 : Math.min(start.window(), share());
+    last = new Review(
+        now, most, mostBytes(), lag + (long) (commands * cost.nanos()), (long) cost.nanos(), load);
   }
 
   private Load load(long lag) {

@@ -29,7 +29,7 @@ class MachineReportsTest {
   private final MachineCalls calls = new MachineCalls(context, MachineRunner.AT_ONCE);
   private final MachineReports reports = new MachineReports(context, calls, () -> InstanceId.NONE,
       Formats.ofPeers((peer, feature) -> !peer.equals(N3) || feature != Feature.MACHINE_PROGRESS),
-      () -> List.of(N1, N2, N3));
+      () -> List.of(N1, N2, N3), () -> List.of(N1, N2));
 
   private static MachineProgress progress(long applied, long lagMillis) {
     return new MachineProgress(InstanceId.of(applied), Duration.ofMillis(lagMillis).toNanos());
@@ -47,6 +47,22 @@ class MachineReportsTest {
 
     reports.onProgress(N2, progress(100, 2_000));
     assertThat(List.of(reports.factOf(N2), sinceRequest(N2))).containsOnly(Machine.BEHIND);
+  }
+
+  @Test
+  void aReplicaIsBehindOnlyIfAnotherOneDoesMuchBetter() {
+    calls.decided(DECIDED);
+    harness.advance(3_000);
+    reports.onReport(N2, LAGS);
+    reports.onProgress(N2, progress(0, 5_000));
+    assertThat(List.of(reports.factOf(N1), sinceRequest(N1), reports.factOf(N2), sinceRequest(N2)))
+        .containsOnly(Machine.BUSY);
+
+    reports.onProgress(N2, progress(0, 6_000));
+    assertThat(List.of(reports.factOf(N2), sinceRequest(N2))).containsOnly(Machine.BEHIND);
+
+    reports.onProgress(N2, progress(1, 2_500));
+    assertThat(sinceRequest(N1)).isEqualTo(Machine.BEHIND);
   }
 
   @Test

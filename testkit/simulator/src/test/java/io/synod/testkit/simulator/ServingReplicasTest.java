@@ -25,9 +25,14 @@ class ServingReplicasTest {
   private static final long SECOND = EventSimulator.SECOND;
 
   private static void run(String variant, double seconds, Consumer<Story> plot) {
+    run(variant, seconds, 2, 200, plot);
+  }
+
+  private static void run(
+      String variant, double seconds, int clients, double thinkMillis, Consumer<Story> plot) {
     Story story = new Story(plot.andThen(Story::n1Leads));
     SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).candidates(6)
-        .seconds(seconds).faults(Set.of()).load(2, 200).script(story, false).run();
+        .seconds(seconds).faults(Set.of()).load(clients, thinkMillis).script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(story.open).as("events that did not happen").isZero();
   }
@@ -83,12 +88,37 @@ class ServingReplicasTest {
     run("multi-paxos", 64, story -> {
       hang(story, 1, 45, 4, 5);
       hang(story, 1, 60, 6);
-      List<ChangeOutcome> outcome = story.change(2, 1, new Change.SetMembers(
-          IntStream.of(4, 5, 6).mapToObj(i -> Seat.parse("n" + i + "@n" + i + ":1")).toList()));
+      List<ChangeOutcome> outcome = move(story);
       story.at(60.5, () -> assertThat(story.node(1).process().membershipStatus().change())
           .get().asString().contains("n6 has a state machine").doesNotContain("n5 has"));
       story.at(63.5,
           () -> assertThat(outcome).singleElement().isInstanceOf(ChangeOutcome.Active.class));
+    });
+  }
+
+  private static List<ChangeOutcome> move(Story story) {
+    return story.change(2, 1, new Change.SetMembers(
+        IntStream.of(4, 5, 6).mapToObj(i -> Seat.parse("n" + i + "@n" + i + ":1")).toList()));
+  }
+
+  @Test
+  void newNodesCatchUpAlthoughTheLoadKeepsAllStateMachinesBusy() {
+    run("multi-paxos", 46, 0, 200, story -> {
+      story.at(0.001, () -> IntStream.rangeClosed(1, 6)
+          .forEach(i -> story.node(i).speed().commandsTake(40 * EventSimulator.MILLI)));
+      story.at(1, () -> IntStream.range(0, 30).forEach(i -> keepSubmitting(story, i % 3)));
+      hang(story, 1, 15, 4, 5, 6);
+      List<ChangeOutcome> outcome = move(story);
+      story.at(44,
+          () -> assertThat(outcome).singleElement().isInstanceOf(ChangeOutcome.Active.class));
+    });
+  }
+
+  private static void keepSubmitting(Story story, int index) {
+    story.workload.submitter(index).submitBeyondWindow(1, outcome -> {
+      if (story.now() < 45) {
+        story.at(story.now() + 0.1, () -> keepSubmitting(story, index));
+      }
     });
   }
 
