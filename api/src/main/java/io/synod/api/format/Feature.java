@@ -69,7 +69,8 @@ public enum Feature {
   SNAPSHOT_DIRECTORIES(6, Place.LOG, "subdirectories in the snapshots of a state on disk"),
   COMMAND_RUNS(6, Place.LOG, "one entry for the commands that a session submits together"),
   UNLOADED_REPLICAS(6, Place.METADATA, "idle replicas of which a host keeps only a record"),
-  MACHINE_PROGRESS(7, Place.MESSAGES, "reports of how far a state machine has applied the log");
+  MACHINE_PROGRESS(7, Place.MESSAGES, "reports of how far a state machine has applied the log"),
+  EXACT_CHANGES(7, Place.MESSAGES, "changes that are computed from the era which they replace");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;

@@ -75,7 +75,7 @@ public final class MemberChanges {
             ? MemberGoal.NONE : goals.stored());
     this.goal = new GoalRequests(layers, goals, members, settings.rules(), automatic);
     this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
-        coordinator, goal::objection);
+        coordinator, goal::objection, formats, peers.notices()::changes);
     client.onEvent(events.to(changed -> peers.notices().tell()));
   }
 

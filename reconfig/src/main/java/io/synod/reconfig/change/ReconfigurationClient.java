@@ -21,6 +21,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.PeriodicTask;
 import io.synod.peers.timing.Schedule;
+import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.ChangeSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -185,17 +186,36 @@ public final class ReconfigurationClient {
       Optional<Era> expected, String what, UnaryOperator<Configuration> change, Listener listener) {
     long timeout =
         context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT) + ANSWERED_WITHIN_NANOS;
-    begin(new Ask(expected, what, change, listener, context.clock().nanos(), timeout));
-    following.start();
+    beginInEra(new Ask(expected, what, change, listener, context.clock().nanos(), timeout));
+  }
+
+  /** The caller may have heard of an era from another node, a moment before this one does. */
+  private void beginInEra(Ask ask) {
+    if (ask.given.orElse(Era.ZERO).compareTo(lastEra()) <= 0) {
+      begin(ask);
+      following.start();
+    } else if (context.clock().nanos() - ask.heardAt < Durations.WATCH) {
+      TimerKind.POLL.after(context.timers(), Durations.POLL, () -> beginInEra(ask));
+    } else {
+      ask.listener.done(new ChangeOutcome.Refused("the last era is " + lastEra() + ", not "
+          + ask.given.get() + ", as far as " + context.self() + " knows"));
+    }
+  }
+
+  /** An auxiliary, or a replica that is behind, knows an active era that its log has not made. */
+  private Era lastEra() {
+    return Era.max(configurations.current(), configurations.active());
   }
 
   /**
    * Sends the request, for the first time or for a later era; refuses a change that is not possible
-   * in that era.
+   * in that era. The leader replaces only the era that the request names, so the change must be
+   * computed from that one. If it is forgotten, the leader can only say that the change was made.
    */
   private void begin(Ask ask) {
-    Era era = ask.given.orElse(configurations.current());
-    Configuration before = configurations.configuration(configurations.current());
+    Era era = ask.given.orElse(lastEra());
+    Configuration before =
+        configurations.known(era).orElseGet(() -> configurations.configuration(lastEra()));
     try {
       Configuration wanted = ask.change.apply(before);
       Optional<String> error = tracker.refused(wanted);
@@ -297,8 +317,7 @@ public final class ReconfigurationClient {
   private void end(Ask ask, ChangeOutcome outcome) {
     asks.remove(ask.message.number());
     if (ask.redirect.isPresent() && !(outcome instanceof ChangeOutcome.Active)) {
-      tracker.useAddresses(
-          configurations.configuration(configurations.current()).members());
+      tracker.useAddresses(configurations.configuration(lastEra()).members());
     }
     ask.listener.done(outcome);
     events.accept(new PendingChanged());
@@ -322,7 +341,7 @@ public final class ReconfigurationClient {
   }
 
   private void conclude(NodeId leader, Ask ask, ChangeOutcome outcome) {
-    boolean outdated = ask.message.expected().compareTo(configurations.current()) < 0;
+    boolean outdated = ask.message.expected().compareTo(lastEra()) < 0;
     if (!(outcome instanceof ChangeOutcome.Refused refused)) {
       end(ask, outcome);
     } else if (!List.of(leader).containsAll(ask.proposers) || ask.released() && !outdated) {

@@ -1,6 +1,8 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.format.Feature;
+import io.synod.api.format.Formats;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
@@ -9,10 +11,13 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Handles requests for changes at the leader: runs each change once, even if the request is
@@ -27,14 +32,24 @@ public final class ReconfigurationServer {
   private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator reconfiguration;
   private final Function<Configuration, Optional<String>> objection;
+  private final Formats formats;
+  private final Supplier<List<Elsewhere>> announced;
   private final Map<Key, RemoteRequest> served = new LinkedHashMap<>();
 
   private record Key(NodeId requester, long number) {}
 
-  /** {@code objection} says why no request may lead to a configuration. */
+  /**
+   * Serves nothing before the first request.
+   *
+   * @param objection says why no request may lead to a configuration
+   * @param announced the changes that other nodes have announced in their notices
+   */
   public ReconfigurationServer(NodeContext context, ConfigurationSource configurations,
       TotalOrderBroadcast broadcast, ReconfigurationCoordinator reconfiguration,
-      Function<Configuration, Optional<String>> objection) {
+      Function<Configuration, Optional<String>> objection, Formats formats,
+      Supplier<List<Elsewhere>> announced) {
+    this.formats = formats;
+    this.announced = announced;
     this.objection = objection;
     this.context = context;
     this.configurations = configurations;
@@ -52,7 +67,7 @@ public final class ReconfigurationServer {
       request = new RemoteRequest(context, configurations, broadcast, reconfiguration, from,
           ask.number());
       remember(key, request);
-      begin(ask, request);
+      begin(from, ask, request);
     } else {
       request.repeated();
     }
@@ -61,9 +76,23 @@ public final class ReconfigurationServer {
     }
   }
 
-  private void begin(RequestReconfiguration ask, RemoteRequest request) {
+  private void begin(NodeId from, RequestReconfiguration ask, RemoteRequest request) {
     boolean isNew = broadcast.leading() && ask.expected().equals(configurations.current());
-    objection.apply(ask.wanted()).filter(why -> isNew).ifPresentOrElse(
+    Optional<String> refusal = Optional.empty();
+    if (isNew && !formats.peerReads(from, Feature.EXACT_CHANGES)) {
+      Optional<String> command = announced.get().stream()
+          .filter(other -> other.asked().equals(from) && other.change().number() == ask.number())
+          .map(other -> other.change().what()).findFirst();
+      if (command.isEmpty()) {
+        request.postponed("waiting for " + from + " to say what it has been asked");
+        return;
+      }
+      refusal = EarlierRequests
+          .unnamed(command.get(), configurations.configuration(ask.expected()), ask.wanted())
+          .map(what -> from + " has computed the change from an older era, so it would also alter "
+              + what + ". Nothing was changed; ask " + context.self());
+    }
+    refusal.or(() -> objection.apply(ask.wanted()).filter(why -> isNew)).ifPresentOrElse(
         why -> request.done(new ChangeOutcome.Refused(why)),
         () -> reconfiguration.change(ask.expected(), ask.wanted(), request));
   }

@@ -1,9 +1,12 @@
 package io.synod.reconfig.change;
 
+import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
 import static io.synod.testkit.fake.LayerHarness.N4;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.format.Formats;
 import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -49,6 +52,7 @@ class ReconfigurationClientTest {
   private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
   private final List<String> doing = new ArrayList<>();
   private final List<ChangeOutcome> outcomes = new ArrayList<>();
+  private final List<ReconfigurationClient.Elsewhere> announced = new ArrayList<>();
   private ReconfigurationClient client;
   private ReconfigurationServer server;
 
@@ -64,11 +68,16 @@ class ReconfigurationClientTest {
     client = new ReconfigurationClient(context, layers.configurations(), layers.election(),
         layers.broadcast(), tracker, () -> Optional.of("n2 is silent"));
     server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
-        Coordinators.of(context, layers, tracker), wanted -> Optional.empty());
+        Coordinators.of(context, layers, tracker), wanted -> Optional.empty(),
+        Formats.ofPeers((peer, feature) -> !peer.equals(N3)), () -> announced);
   }
 
   private void ask(Change change) {
-    client.change(Optional.empty(), change, new ReconfigurationClient.Listener() {
+    ask(Optional.empty(), change);
+  }
+
+  private void ask(Optional<Era> expected, Change change) {
+    client.change(expected, change, new ReconfigurationClient.Listener() {
       @Override
       public void doing(String what) {
         doing.add(what);
@@ -110,6 +119,47 @@ class ReconfigurationClientTest {
     assertThat(outcomes).containsExactly(active);
     harness.advance(500);
     assertThat(asked()).isEmpty();
+  }
+
+  @Test
+  void aChangeIsComputedFromAnActiveEraThatTheLogHasNotMade() {
+    configurations.activate(new Era(1), FOUR);
+    ask(new Change.Remove(N3));
+    ask(Optional.of(new Era(1)), new Change.Remove(N3));
+
+    assertThat(asked()).hasSize(2).allSatisfy(request -> {
+      assertThat(request.expected()).isEqualTo(new Era(1));
+      assertThat(request.wanted().ids()).containsExactly(N1, N2, N4);
+    });
+  }
+
+  @Test
+  void aChangeWaitsAMomentForTheEraThatItNames() {
+    ask(Optional.of(new Era(1)), new Change.Remove(N3));
+    ask(Optional.of(new Era(2)), new Change.Remove(N3));
+    harness.advance(500);
+    assertThat(asked()).isEmpty();
+
+    configurations.activate(new Era(1), FOUR);
+    harness.advance(600);
+    assertThat(asked()).extracting(request -> request.wanted().ids())
+        .containsOnly(List.of(N1, N2, N4));
+    assertThat(outcomes).containsExactly(
+        new ChangeOutcome.Refused("the last era is 1, not 2, as far as n1 knows"));
+  }
+
+  @Test
+  void theLeaderRefusesWhatAnEarlierReleaseHasComputedFromAnOlderEra() {
+    broadcast.leading(true);
+    RequestReconfiguration request =
+        new RequestReconfiguration(7, Era.ZERO, LayerHarness.members("n3", "n4"));
+    server.onRequest(N3, request);
+    announced.add(new ReconfigurationClient.Elsewhere(N3, new PendingChange(7, ADD_N4.text())));
+    server.onRequest(N3, request);
+
+    assertThat(harness.takeSent()).map(sent -> sent.message().toString()).satisfiesExactly(
+        first -> assertThat(first).contains("waiting for n3"),
+        second -> assertThat(second).contains("Refused", "also alter the members [n1, n2]"));
   }
 
   @Test
