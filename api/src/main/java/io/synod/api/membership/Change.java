@@ -11,6 +11,7 @@ import io.synod.api.plugin.VariantNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +29,7 @@ public sealed interface Change {
   /** The change as an operator types it after {@code synod members}. */
   String text();
 
-  /** A node becomes a member. */
+  /** A node becomes a member. Nothing changes if it is one, with that address and role. */
   record Add(Seat seat) implements Change {
     /** Refuses a missing part. */
     public Add {
@@ -42,7 +43,9 @@ public sealed interface Change {
 
     @Override
     public Configuration applyTo(Configuration before) {
-      if (before.member(seat.id()).isPresent()) {
+      if (before.member(seat.id()).map(Seat::of).equals(Optional.of(seat))) {
+        return before;
+      } else if (before.member(seat.id()).isPresent()) {
         throw new IllegalArgumentException(seat.id() + " is already a member; 'replace "
             + seat.id() + " " + seat + "' gives it another store or address");
       }

@@ -27,9 +27,28 @@ public sealed interface ChangeOutcome {
   /**
    * The configuration did not change, and this request will not change it later. Later releases may
    * add components.
+   *
+   * @param reason a sentence for people
+   * @param kind tells a program whether to ask again
    */
   @MayGrow
-  record Refused(String reason) implements ChangeOutcome {}
+  record Refused(String reason, Kind kind) implements ChangeOutcome {
+    /** Whether the same request can succeed later. Later releases may add kinds. */
+    @MayGrow
+    public enum Kind {
+      /** Another change is under way, or came first. Ask again in a moment. */
+      BUSY,
+      /** The leader, a quorum or a new member did not answer or catch up in time. Ask later. */
+      UNAVAILABLE,
+      /** It is impossible, was cancelled, or names another era. Asking again does not help. */
+      FINAL
+    }
+
+    /** A final refusal. */
+    public Refused(String reason) {
+      this(reason, Kind.FINAL);
+    }
+  }
 
   /**
    * The configuration did not change, because the node that was asked does not lead. Ask the

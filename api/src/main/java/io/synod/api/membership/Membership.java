@@ -22,12 +22,14 @@ public interface Membership {
   /**
    * Changes the active configuration, as a compare-and-set on its era: new members catch up first,
    * then the log makes the next era, then the stage waits until that era is active. Repeating a
-   * change that has been made gives the same answer. Without a leader or a quorum the change is
-   * refused within seconds.
+   * change that has been made gives the same answer. So does asking for members, quorums or a mode
+   * that the cluster has already, but not removing or replacing a node that is no member. Without a
+   * leader or a quorum the change is refused within seconds.
    *
    * <p>A node that is no member can request only its own {@link Change.Add}. It asks a member that
    * it knows, from {@code synod.members} or from its store. With TLS, its certificate must also
-   * name a user with the role admin.
+   * name a user with the role admin. Such a request waits for other changes to end, for up to
+   * {@code synod.membership.timeout}.
    *
    * @param progress receives a sentence whenever the change has reached another step
    * @return {@link ChangeOutcome.Active} when the removed members may be stopped; any other

@@ -87,11 +87,8 @@ final class ClientMessages {
         },
         in -> new Join(in.text(), in.flag() ? Optional.of(in.era()) : Optional.empty()));
     registry.add(WireIds.JOINING, Joining.class,
-        (out, m) -> {
-          out.text(m.step());
-          ReconfigMessages.writeOutcome(out, m.outcome());
-        },
-        in -> new Joining(in.text(), ReconfigMessages.readOutcome(in)));
+        (out, m) -> ChangeProgress.write(out, m.step(), m.outcome()),
+        in -> ChangeProgress.read(in, Joining::new));
   }
 
   private static void channels(TypeRegistry registry) {

@@ -1,7 +1,5 @@
 package io.synod.codec;
 
-import com.esotericsoftware.kryo.kryo5.KryoException;
-import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.ReconfigMessage.ConfigurationInspected;
@@ -14,15 +12,9 @@ import io.synod.api.message.ReconfigMessage.ReconfigurationProgress;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Reads and writes the messages about eras and changes of members. */
 final class ReconfigMessages {
-  private static final byte NONE = 0;
-  private static final byte ACTIVE = 1;
-  private static final byte REFUSED = 2;
-  private static final byte NOT_LEADER = 3;
-  private static final byte INDETERMINATE = 4;
   /** A number and an empty text. */
   private static final int SHORTEST_CHANGE = 2;
 
@@ -45,10 +37,13 @@ final class ReconfigMessages {
     registry.add(WireIds.RECONFIGURATION_PROGRESS, ReconfigurationProgress.class,
         (out, m) -> {
           out.any(m.number());
-          out.text(m.step());
-          writeOutcome(out, m.outcome());
+          ChangeProgress.write(out, m.step(), m.outcome());
         },
-        in -> new ReconfigurationProgress(in.any(), in.text(), readOutcome(in)));
+        in -> {
+          long number = in.any();
+          return ChangeProgress.read(
+              in, (step, outcome) -> new ReconfigurationProgress(number, step, outcome));
+        });
     registry.add(WireIds.CHANGE_SIGNAL, ChangeSignal.class,
         (out, m) -> {
           out.any(m.number());
@@ -109,39 +104,5 @@ final class ReconfigMessages {
       changes.add(new PendingChange(in.any(), in.text()));
     }
     return changes;
-  }
-
-  static void writeOutcome(WireOutput out, Optional<ChangeOutcome> outcome) {
-    ChangeOutcome known = outcome.orElse(null);
-    if (known == null) {
-      out.writeByte(NONE);
-    } else if (known instanceof ChangeOutcome.Active active) {
-      out.writeByte(ACTIVE);
-      out.era(active.era());
-      out.configuration(active.configuration());
-      out.nodes(active.safeToStop());
-    } else if (known instanceof ChangeOutcome.Refused refused) {
-      out.writeByte(REFUSED);
-      out.text(refused.reason());
-    } else if (known instanceof ChangeOutcome.NotLeader notLeader) {
-      out.writeByte(NOT_LEADER);
-      out.optionalNode(notLeader.leader());
-    } else if (known instanceof ChangeOutcome.Indeterminate indeterminate) {
-      out.writeByte(INDETERMINATE);
-      out.text(indeterminate.reason());
-    }
-  }
-
-  static Optional<ChangeOutcome> readOutcome(WireInput in) {
-    byte kind = in.readByte();
-    return switch (kind) {
-      case NONE -> Optional.empty();
-      case ACTIVE -> Optional.of(
-          new ChangeOutcome.Active(in.era(), in.configuration(), in.nodes()));
-      case REFUSED -> Optional.of(new ChangeOutcome.Refused(in.text()));
-      case NOT_LEADER -> Optional.of(new ChangeOutcome.NotLeader(in.optionalNode()));
-      case INDETERMINATE -> Optional.of(new ChangeOutcome.Indeterminate(in.text()));
-      default -> throw new KryoException("no outcome of a change has the number " + kind);
-    };
   }
 }

@@ -275,6 +275,8 @@ final class Samples {
         new ClientMessage.Stalled("no leader is known"),
         new ClientMessage.Join("n4@h:1", Optional.of(Era.ZERO)),
         new ClientMessage.Joining("", Optional.of(new ChangeOutcome.Refused("no"))),
+        new ClientMessage.Joining(
+            "", Optional.of(new ChangeOutcome.Refused("later", ChangeOutcome.Refused.Kind.BUSY))),
         new ClientMessage.Hosts("a:1", List.of("[::1]:7371")),
         new ClientMessage.OpenChannel(3, "orders"), new ClientMessage.CloseChannel(3),
         new ClientMessage.ChannelState(

@@ -10,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +167,58 @@ class JoiningTest {
     change(fresh, nodes.addition("db4.example.org"));
 
     assertThat(Count.at(fresh)).isEqualTo(3);
+  }
+
+  @Test
+  void nodesAddThemselvesAtTheSameTimeAndAgainAtEachStart() throws Exception {
+    Node first = nodes.found(List.of("n1"), name -> nodes.builder(name, new Count(0)));
+    List<String> names = List.of("n2", "n3");
+    for (int start = 0; start < 2; start++) {
+      for (String name : names) {
+        nodes.startEmpty(name, new Count(0), MEMBERS, nodes.seats("n1"));
+      }
+      if (start > 0) {
+        eventually(() -> Count.add(nodes.get("n2"), 1));
+        eventually(() -> Count.add(nodes.get("n3"), 1));
+      }
+      assertThat(names.stream().map(
+          name -> nodes.get(name).membership().change(nodes.addition(name), step -> {})).toList())
+          .map(NewNodes::join).allMatch(ChangeOutcome.Active.class::isInstance);
+      assertThat(join(first.status()).era()).isEqualTo(new Era(2));
+      names.forEach(name -> nodes.get(name).close());
+    }
+  }
+
+  @Test
+  void aChangeAtAnAuxiliaryThatHasJoinedAltersOnlyWhatItNames() throws Exception {
+    String[] cheap = {"synod.variant", "cheap-paxos"};
+    Node first = nodes.found(List.of("n1"), name -> nodes.builder(name, new Count(0), cheap));
+    for (String name : List.of("n2", "n3", "n4")) {
+      nodes.startEmpty(name, new Count(0), cheap);
+    }
+    change(first, new Change.SetMembers(Stream.of(nodes.seats("n1"), nodes.seats("n2"),
+        nodes.seats("n3") + "=auxiliary").map(Seat::parse).toList()));
+    Era era = join(first.status()).era();
+    eventually(() -> assertThat(join(nodes.get("n3").status()).era()).isEqualTo(era));
+
+    assertThat(join(nodes.get("n3").membership()
+        .change(era, new Change.Add(Seat.parse(nodes.seats("n4") + "=learner")), step -> {})))
+        .isInstanceOfSatisfying(ChangeOutcome.Active.class,
+            active -> assertThat(active.configuration().ids()).hasToString("[n1, n2, n3, n4]"));
+  }
+
+  @Test
+  void aRemovedNodeRejectsRequestsAndSaysWhy() throws Exception {
+    Node first = found();
+    Node removed = nodes.get("n3");
+    change(first, new Change.Remove(NodeId.of("n3")));
+    eventually(() -> assertThat(join(removed.status()).era()).isEqualTo(new Era(1)));
+
+    assertThat(List.of(join(removed.submit(new byte[1])), join(removed.read(new byte[1]))))
+        .allSatisfy(outcome -> assertThat(outcome).asString().contains("no longer a member"));
+
+    change(first, nodes.addition("n3"));
+    eventually(() -> Count.add(removed, 1));
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -84,7 +86,8 @@ final class MembersApi {
       return AdminResponse.ok(MembersJson.active(active, millis));
     }
     if (outcome instanceof ChangeOutcome.Refused refused) {
-      return AdminResponse.error(HttpResponseStatus.CONFLICT, refused.reason());
+      return AdminResponse.of(HttpResponseStatus.CONFLICT, new TreeMap<>(Map.of(
+          "error", refused.reason(), "refusal", refused.kind().name().toLowerCase(Locale.ROOT))));
     }
     if (outcome instanceof ChangeOutcome.Indeterminate unknown) {
       return AdminResponse.error(HttpResponseStatus.GATEWAY_TIMEOUT,

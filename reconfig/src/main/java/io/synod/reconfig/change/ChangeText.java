@@ -28,13 +28,25 @@ final class ChangeText {
     return "change of members to era " + era + " is left to the next leader";
   }
 
+  static ChangeOutcome refused(String why) {
+    return new ChangeOutcome.Refused(why);
+  }
+
+  static ChangeOutcome busy(String why) {
+    return new ChangeOutcome.Refused(why, ChangeOutcome.Refused.Kind.BUSY);
+  }
+
+  static ChangeOutcome unavailable(String why) {
+    return new ChangeOutcome.Refused(why, ChangeOutcome.Refused.Kind.UNAVAILABLE);
+  }
+
   static ChangeOutcome refusal(List<Member> unheard, Function<NodeId, Optional<String>> whySilent) {
     String places = unheard.stream().map(member -> member.id() + " at " + member.displayAddress())
         .collect(Collectors.joining(", "));
     String why = unheard.stream().flatMap(member -> whySilent.apply(member.id()).stream())
         .findFirst().orElse("a new member, or one with a new store or address, must be running"
             + " before the change; is it, as a node of this cluster?");
-    return new ChangeOutcome.Refused(
+    return unavailable(
         "no message from " + places + " for " + GONE_NANOS / 1_000_000_000 + " s: " + why);
   }
 }

@@ -311,7 +311,7 @@ public final class ReconfigurationClient {
     return ask.released()
         ? new ChangeOutcome.Indeterminate(
             "it was proposed, but no leader reported the outcome in time: " + why)
-        : new ChangeOutcome.Refused("nothing was changed: " + why);
+        : ChangeText.unavailable("nothing was changed: " + why);
   }
 
   private void end(Ask ask, ChangeOutcome outcome) {
@@ -354,7 +354,8 @@ public final class ReconfigurationClient {
       begin(ask); // another change came first, of which this node did not know
     } else {
       end(ask, new ChangeOutcome.Refused(
-          refused.reason() + wrongAddress(ask).map(why -> ". " + why).orElse("")));
+          refused.reason() + wrongAddress(ask).map(why -> ". " + why).orElse(""),
+          outdated ? ChangeOutcome.Refused.Kind.FINAL : refused.kind())); // its era never returns
     }
   }
 

@@ -1,6 +1,9 @@
 package io.synod.reconfig.change;
 
 import static io.synod.peers.liveness.FailureDetector.GONE_NANOS;
+import static io.synod.reconfig.change.ChangeText.busy;
+import static io.synod.reconfig.change.ChangeText.refused;
+import static io.synod.reconfig.change.ChangeText.unavailable;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
@@ -196,9 +199,8 @@ public final class ReconfigurationCoordinator {
     } else if (unreadableName(wanted).isPresent() && !formats.logHas(Feature.TOO_LARGE_ENTRIES)) {
       request.postponed("waiting for the first level of the new cluster");
     } else {
-      refusal(expected, wanted).ifPresentOrElse(
-          reason -> request.done(new ChangeOutcome.Refused(reason)),
-          () -> begin(new Change(wanted, expected, request)));
+      refusal(expected, wanted)
+          .ifPresentOrElse(request::done, () -> begin(new Change(wanted, expected, request)));
     }
   }
 
@@ -222,8 +224,7 @@ public final class ReconfigurationCoordinator {
     change.question = members.begin(change.before, wanted, asked, refusals -> {
       change.question = Optional.empty();
       if (!refusals.isEmpty() && change.stage instanceof Preparing) {
-        end(change,
-            new ChangeOutcome.Refused(String.join("; ", refusals) + "; nothing was changed"));
+        end(change, refused(String.join("; ", refusals) + "; nothing was changed"));
       }
       advance();
     });
@@ -255,19 +256,19 @@ public final class ReconfigurationCoordinator {
         || consensus.mayReplacePendingEra(wanted);
   }
 
-  private Optional<String> refusal(Era expected, Configuration wanted) {
+  private Optional<ChangeOutcome> refusal(Era expected, Configuration wanted) {
     Era latest = configurations.current();
     if (running != null) {
-      return Optional.of(ANOTHER + running.doing
-          + (running.stage instanceof Preparing ? "; 'members cancel' cancels it" : ""));
+      return Optional.of(busy(ANOTHER + running.doing
+          + (running.stage instanceof Preparing ? "; 'members cancel' cancels it" : "")));
     } else if (isDecided(expected, wanted)) {
       return Optional.empty();
     } else if (!expected.equals(latest)) {
-      return Optional.of("the last era is " + latest + ", not " + expected);
+      return Optional.of(busy("the last era is " + latest + ", not " + expected));
     }
-    return validationError(wanted).or(() -> mayFollow(wanted) ? Optional.empty()
-        : Optional.of(ANOTHER + "era " + latest + " is not active yet; start its acceptors,"
-            + " or change to those that have its log"));
+    return validationError(wanted).map(ChangeText::refused).or(() -> mayFollow(wanted)
+        ? Optional.empty() : Optional.of(busy(ANOTHER + "era " + latest + " is not active yet;"
+            + " start its acceptors, or change to those that have its log")));
   }
 
   /** Also if automation has suspended or restored members since. */
@@ -373,7 +374,7 @@ public final class ReconfigurationCoordinator {
     if (awaited.isEmpty()) {
       change.answeredAt = context.clock().nanos();
     } else if (context.clock().nanos() - change.answeredAt >= UNANSWERED_NANOS) {
-      end(change, new ChangeOutcome.Refused(awaited + "; nothing was changed"));
+      end(change, unavailable(awaited + "; nothing was changed"));
       return;
     }
     String lacks = whatLacks(change);
@@ -382,16 +383,16 @@ public final class ReconfigurationCoordinator {
         ? List.of() : change.joiningMembers.unheard();
     Optional<String> objection = change.joiningMembers.objection();
     if (objection.isPresent()) {
-      end(change, new ChangeOutcome.Refused(objection.get() + "; nothing was changed"));
+      end(change, refused(objection.get() + "; nothing was changed"));
     } else if (!unheard.isEmpty()) {
       end(change, ChangeText.refusal(unheard, node.whySilent()));
     } else if (lacks.isEmpty() && changesNothing(change)) {
-      refuseSame(change);
+      endUnchanged(change);
     } else if (change.doing.isEmpty()) {
       proposeOrHandOver(change);
     } else if (change.overdue() || change.since() >= GONE_NANOS
         && change.joiningMembers.ready() && obstacle(change).isPresent()) {
-      end(change, new ChangeOutcome.Refused("not in time: " + change.doing));
+      end(change, unavailable("not in time: " + change.doing));
     }
   }
 
@@ -407,13 +408,16 @@ public final class ReconfigurationCoordinator {
             : Suspension.of(target, m.id()) == Suspension.of(change.before, m.id()));
   }
 
-  private void refuseSame(Change change) {
+  private void endUnchanged(Change change) {
     List<NodeId> unchanged = change.joiningMembers.unchanged();
-    if (unchanged.isEmpty()) {
-      end(change, new ChangeOutcome.Refused(
-          "this would change nothing: members, quorums and mode are already so"));
+    if (unchanged.isEmpty() && change.request.kind() != ChangeRequest.Kind.REQUESTED) {
+      end(change, refused("this would change nothing: members, quorums and mode are already so"));
+    } else if (unchanged.isEmpty()) {
+      release(change);
+      decided.add(new DecidedChanges.Decided(
+          change.expected, change.before, change.before, change.request, change.deadline));
     } else if (change.since() >= SAME_STORE_NANOS) {
-      end(change, new ChangeOutcome.Refused("this would change nothing: " + unchanged
+      end(change, refused("this would change nothing: " + unchanged
           + " answers with the store that already has the vote"));
     } else {
       change.doing = "waiting for another store of " + unchanged;
@@ -431,7 +435,7 @@ public final class ReconfigurationCoordinator {
     if (step instanceof AuthorityChange.Ready) {
       proposeIfWanted(change);
     } else if (step instanceof AuthorityChange.Impossible impossible) {
-      end(change, new ChangeOutcome.Refused(impossible.why() + "; nothing was changed"));
+      end(change, refused(impossible.why() + "; nothing was changed"));
     } else if (step instanceof AuthorityChange.Superseded) {
       end(change, new ChangeOutcome.NotLeader(election.leader()));
     } else {
@@ -450,7 +454,7 @@ public final class ReconfigurationCoordinator {
   /** The request was withdrawn before the change was proposed. */
   public void cancel(ChangeRequest request) {
     if (running != null && running.request == request && running.stage instanceof Preparing) {
-      end(running, new ChangeOutcome.Refused("it was cancelled"));
+      end(running, refused("it was cancelled"));
       advance();
     }
   }
@@ -516,12 +520,12 @@ public final class ReconfigurationCoordinator {
     if (successor.isPresent()) {
       end(change, new ChangeOutcome.NotLeader(successor));
     } else if (untried) {
-      end(change, new ChangeOutcome.Refused(
+      end(change, refused(
           self + " cannot try its own new address: send this request to " + others.get(0).id()));
     } else if (change.joiningMembers.areCompared()) {
       prepareAuthority(change);
     } else if (change.overdue()) {
-      end(change, new ChangeOutcome.Refused("not in time: " + COMPARING));
+      end(change, unavailable("not in time: " + COMPARING));
     } else {
       change.doing = COMPARING;
     }
@@ -531,8 +535,7 @@ public final class ReconfigurationCoordinator {
     Configuration target = change.joiningMembers.resolved();
     Era expected = configurations.current();
     if (!expected.next().equals(change.makes)) {
-      end(change, new ChangeOutcome.Refused(
-          "another change was decided first, as era " + expected));
+      end(change, busy("another change was decided first, as era " + expected));
       return;
     }
     tracker.reachable(target);
@@ -542,7 +545,7 @@ public final class ReconfigurationCoordinator {
       change.doing = "era " + change.makes + (configurations.decidedByLog()
           ? " is proposed" : " waits for the configuration master");
     } else if (change.overdue()) {
-      end(change, new ChangeOutcome.Refused("another change did not end in time"));
+      end(change, busy("another change did not end in time"));
     }
   }
 
@@ -556,8 +559,7 @@ public final class ReconfigurationCoordinator {
       decided.add(new DecidedChanges.Decided(
           change.makes, change.before, target, change.request, change.deadline));
     } else {
-      end(change, new ChangeOutcome.Refused("another change to era " + change.makes
-          + " was chosen first"));
+      end(change, busy("another change to era " + change.makes + " was chosen first"));
     }
   }
 

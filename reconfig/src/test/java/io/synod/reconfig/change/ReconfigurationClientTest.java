@@ -1,5 +1,7 @@
 package io.synod.reconfig.change;
 
+import static io.synod.api.membership.ChangeOutcome.Refused.Kind.BUSY;
+import static io.synod.api.membership.ChangeOutcome.Refused.Kind.UNAVAILABLE;
 import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
@@ -199,7 +201,7 @@ class ReconfigurationClientTest {
     RequestReconfiguration first = asked().get(0);
     harness.advance(5_100);
     assertThat(outcomes).containsExactly(
-        new ChangeOutcome.Refused("nothing was changed: n2 is silent"));
+        new ChangeOutcome.Refused("nothing was changed: n2 is silent", UNAVAILABLE));
     signals();
     client.onSignal(N2, new ChangeSignal(first.number(), Signal.READY));
     assertThat(signals()).containsExactly(new ChangeSignal(first.number(), Signal.CANCELLED));
@@ -278,7 +280,7 @@ class ReconfigurationClientTest {
     harness.takeSent().forEach(sent -> answers.add(sent.message()));
     assertThat(answers).isNotEmpty().allSatisfy(answer -> assertThat(answer).isEqualTo(
         new ReconfigurationProgress(7, "", Optional.of(
-            new ChangeOutcome.Refused("the last era is 0, not 3")))));
+            new ChangeOutcome.Refused("the last era is 0, not 3", BUSY)))));
   }
 
   private static final RequestReconfiguration REMOVE_N3 =
@@ -318,7 +320,7 @@ class ReconfigurationClientTest {
     leading();
     askAgainAndAgain(3_200);
     assertThat(told()).contains(new ChangeOutcome.Refused(
-        "no quorum of the acceptors answers the leader n1; nothing was changed"));
+        "no quorum of the acceptors answers the leader n1; nothing was changed", UNAVAILABLE));
     broadcast.index(0);
     harness.advance(1_000);
     assertThat(broadcast.changes()).as("the quorum came too late").isEmpty();
@@ -349,7 +351,8 @@ class ReconfigurationClientTest {
       harness.advance(100);
     }
     assertThat(told()).contains(new ChangeOutcome.Refused(
-        "n2, which received the request, does not answer the leader n1; nothing was changed"));
+        "n2, which received the request, does not answer the leader n1; nothing was changed",
+        UNAVAILABLE));
     assertThat(broadcast.changes()).isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package io.synod.reconfig.change;
 
+import static io.synod.api.membership.ChangeOutcome.Refused.Kind.BUSY;
 import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
@@ -145,7 +146,7 @@ class ReconfigurationCoordinatorTest {
     change(THREE);
     assertThat(outcomes)
         .containsExactly(new ChangeOutcome.Refused("another change is not finished: waiting for new"
-            + " members to catch up: no message from n4 yet; 'members cancel' cancels it"));
+            + " members to catch up: no message from n4 yet; 'members cancel' cancels it", BUSY));
     assertThat(broadcast.joiningNodes()).as("the first one goes on").containsExactly(N4);
   }
 
@@ -156,7 +157,7 @@ class ReconfigurationCoordinatorTest {
     assertThat(outcomes)
         .containsExactly(new ChangeOutcome.Refused(
             "another change is not finished: era 1 is not active yet; start its acceptors, or"
-                + " change to those that have its log"));
+                + " change to those that have its log", BUSY));
   }
 
   @Test
@@ -353,7 +354,8 @@ class ReconfigurationCoordinatorTest {
     configurations.decided(new Reconfigure(Era.ZERO, THREE).encode());
     configurations.activate(ONE, configurations.configuration(ONE));
     replaceN2ByItself();
-    assertThat(outcomes).containsExactly(new ChangeOutcome.Refused("the last era is 1, not 0"));
+    assertThat(outcomes)
+        .containsExactly(new ChangeOutcome.Refused("the last era is 1, not 0", BUSY));
   }
 
   @Test
@@ -502,7 +504,7 @@ class ReconfigurationCoordinatorTest {
     configurations.decided(new Reconfigure(Era.ZERO, LayerHarness.members("n2", "n3")).encode());
     harness.advance(20);
     assertThat(outcomes).containsExactly(
-        new ChangeOutcome.Refused("another change to era 1 was chosen first"));
+        new ChangeOutcome.Refused("another change to era 1 was chosen first", BUSY));
   }
 
   @Test
@@ -512,7 +514,8 @@ class ReconfigurationCoordinatorTest {
     broadcast.heard(N4, 9, FOURTH, Era.ZERO);
     harness.advance(20);
     assertThat(outcomes)
-        .containsExactly(new ChangeOutcome.Refused("another change was decided first, as era 1"));
+        .containsExactly(
+            new ChangeOutcome.Refused("another change was decided first, as era 1", BUSY));
     assertThat(broadcast.changes()).isEmpty();
   }
 

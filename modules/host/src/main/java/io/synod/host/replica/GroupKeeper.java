@@ -162,17 +162,24 @@ final class GroupKeeper {
     waiting = true;
     changingTo = Optional.of(target.target());
     core.members().client().change(Optional.of(era),
-        target.shape().label() + " at " + target.layout().hosts(), change, new Changed());
+        target.shape().label() + " at " + target.layout().hosts(), change, new Changed(era));
   }
 
   private final class Changed implements ReconfigurationClient.Listener {
+    private final Era before;
+
+    Changed(Era before) {
+      this.before = before;
+    }
+
     @Override
     public void doing(String what) {}
 
     @Override
     public void done(ChangeOutcome outcome) {
       changingTo = Optional.empty();
-      GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : Durations.RESEND_MAX);
+      boolean hasChanged = outcome instanceof ChangeOutcome.Active now && !now.era().equals(before);
+      GroupKeeper.this.done(hasChanged ? 0 : Durations.RESEND_MAX);
       refusals = outcome instanceof ChangeOutcome.Refused ? refusals + 1 : 0;
       lastRefusal = outcome instanceof ChangeOutcome.Refused last
           ? "the change is refused, and tried again: " + last.reason() : "";

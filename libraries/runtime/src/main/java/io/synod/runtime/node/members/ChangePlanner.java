@@ -58,7 +58,12 @@ final class ChangePlanner {
     TreeSet<NodeId> joining = joining(before, after);
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.refused(member).ifPresent(refusals::add));
-    refuseIfSame(before, after, joining);
+    if (joining.isEmpty() && before.sameMembers(after)) {
+      // Whoever replaces a member by itself expects another store.
+      (after.members().stream().anyMatch(m -> m.incarnation().equals(Incarnation.PRESENT))
+          ? refusals : warnings)
+          .add("this would change nothing: members, stores, quorums and mode are already so");
+    }
     Verdict verdict = rules.judge(before, after, id -> votesForChange(id, joining));
     refusals.addAll(verdict.refusals());
     warnings.addAll(verdict.inherited());
@@ -100,12 +105,6 @@ final class ChangePlanner {
         && !known.map(Member::incarnation).equals(status.flatMap(MemberStatus::store));
     return member.incarnation().equals(Incarnation.PRESENT)
         && (otherStore || status.filter(MemberStatus::reserve).isPresent());
-  }
-
-  private void refuseIfSame(Configuration before, Configuration after, Set<NodeId> joining) {
-    if (joining.isEmpty() && before.sameMembers(after)) {
-      refusals.add("this would change nothing: members, stores, quorums and mode are already");
-    }
   }
 
   private FaultTolerance faultTolerance(

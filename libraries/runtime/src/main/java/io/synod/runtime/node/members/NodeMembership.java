@@ -9,6 +9,7 @@ import io.synod.api.membership.ChangePlan;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Membership;
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.membership.Seat;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -19,9 +20,11 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import io.synod.node.NodeCore;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.config.RuntimeSettings;
@@ -43,6 +46,7 @@ import java.util.function.UnaryOperator;
 /** Passes requests about members from any thread to the loop. */
 public final class NodeMembership implements Membership {
   private static final long CHECK_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long TRANSFER_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** Runs a question on the loop. */
@@ -78,8 +82,15 @@ public final class NodeMembership implements Membership {
       return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
     }
     return facts().thenCompose(f -> plan(
-        completed(change, change.applyTo(f.status().configuration()), f.logFormat()),
+        completed(change, applied(change, f.status().configuration()), f.logFormat()),
         f, List.of()));
+  }
+
+  /** A member that adds itself again after a restart may be suspended, which ends by itself. */
+  private static Configuration applied(Change change, Configuration before) {
+    boolean isMember = change instanceof Change.Add add && Suspension.lifted(before).members()
+        .stream().map(Seat::of).anyMatch(add.seat()::equals);
+    return isMember ? before : change.applyTo(before);
   }
 
   private Configuration completed(Change change, Configuration wanted, int logFormat) {
@@ -159,11 +170,29 @@ public final class NodeMembership implements Membership {
       return lookUp(variant).thenCompose(found -> status().thenCompose(
           status -> changeVariant(expected, variant, found, status, progress)));
     } else if (change instanceof Change.Add add && add.seat().id().equals(services.config.node())) {
-      return caller.<Optional<List<PeerAddress>>>ask(query -> query.answer(membersToAsk()))
-          .thenCompose(others -> others.map(those -> addSelf(expected, add, those, progress))
-              .orElseGet(() -> request(expected, change, change::applyTo, progress)));
+      return addSelfInTurn(expected, add, progress, services.clock.nanos()
+          + services.config.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT));
     }
-    return request(expected, change, change::applyTo, progress);
+    return request(expected, change, progress);
+  }
+
+  /** Nodes that add themselves start together, and the cluster makes one change at a time. */
+  private CompletionStage<ChangeOutcome> addSelfInTurn(
+      Optional<Era> expected, Change.Add add, Consumer<String> progress, long deadline) {
+    return caller.<Optional<List<PeerAddress>>>ask(query -> query.answer(membersToAsk()))
+        .thenCompose(others -> others.map(those -> addSelf(expected, add, those, progress))
+            .orElseGet(() -> request(expected, add, progress)))
+        .thenCompose(outcome -> {
+          if (!(outcome instanceof ChangeOutcome.Refused refused)
+              || refused.kind() != ChangeOutcome.Refused.Kind.BUSY
+              || services.clock.nanos() - deadline >= 0) {
+            return CompletableFuture.completedStage(outcome);
+          }
+          return caller.<String>ask(query -> {
+            services.completions.run(() -> progress.accept("waiting, because " + refused.reason()));
+            services.timers.after(TURN_NANOS, () -> query.answer(""));
+          }).thenCompose(waited -> addSelfInTurn(expected, add, progress, deadline));
+        });
   }
 
   /** Empty if this node is a member. The file of an empty node may name it although it is none. */
@@ -230,6 +259,11 @@ public final class NodeMembership implements Membership {
 
   private static CompletionStage<ChangeOutcome> refused(String why) {
     return CompletableFuture.completedStage(new ChangeOutcome.Refused(why));
+  }
+
+  private CompletionStage<ChangeOutcome> request(
+      Optional<Era> expected, Change change, Consumer<String> progress) {
+    return request(expected, change, before -> applied(change, before), progress);
   }
 
   private CompletionStage<ChangeOutcome> request(

@@ -58,7 +58,8 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
     return new ChangeOutcome.Refused("nothing was changed, because no member has taken the call of "
         + config.node() + ": " + String.join("; ", failures)
         + (SecuritySettings.hasKeys(config.settings()) ? ". A node can add itself only if its"
-            + " certificate also names an admin: see 'synod keys node --admin'" : ""));
+            + " certificate also names an admin: see 'synod keys node --admin'" : ""),
+        ChangeOutcome.Refused.Kind.UNAVAILABLE);
   }
 
   private record Answers(PeerAddress member, Consumer<String> steps,
@@ -71,7 +72,9 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
       } else if (message instanceof Joining joining) {
         joining.outcome().ifPresentOrElse(outcome::complete, () -> steps.accept(joining.step()));
       } else if (message instanceof ClientMessage.Refusal refusal) {
-        outcome.complete(new ChangeOutcome.Refused("nothing was changed: " + refusal.reason()));
+        outcome.complete(new ChangeOutcome.Refused("nothing was changed: " + refusal.reason(),
+            refusal.kind() == ClientMessage.Refusal.Kind.INVALID
+                ? ChangeOutcome.Refused.Kind.FINAL : ChangeOutcome.Refused.Kind.UNAVAILABLE));
       }
     }
 
@@ -79,7 +82,7 @@ record OwnAddition(NodeConfig config, Join request, Consumer<String> steps) {
     public void onClosed() {
       takesJoins.complete(false);
       outcome.complete(new ChangeOutcome.Indeterminate("the connection to " + member + " has ended"
-          + " without an answer. Look at 'synod members' before you try again"));
+          + " without an answer. It is safe to ask again"));
     }
   }
 }
