@@ -16,6 +16,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
+import io.synod.node.status.Diagnosis;
 import io.synod.node.status.MemberView;
 import io.synod.node.status.StatusParts;
 import io.synod.node.store.StoreChecks;
@@ -28,6 +29,7 @@ import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.change.ReconfigurationServer;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.Replica;
 import io.synod.replication.apply.GoalUpdate;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +53,8 @@ public final class MemberChanges {
   private final ReconfigurationClient client;
   private final AutomaticReconfigurer automatic;
   private final GoalRequests goal;
+  private final Replica replica;
+  private final Diagnosis diagnosis;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
       SettingsAgreement settings, StatusParts health, LayerEventQueue events, NodeServices node) {
@@ -59,6 +63,8 @@ public final class MemberChanges {
     this.store = store;
     this.settings = settings;
     this.members = health.members();
+    this.replica = replication.replica();
+    this.diagnosis = health.diagnosis();
     this.comparison = node.comparison();
     Formats formats = replication.formats();
     this.inspection = new MemberInspection(context, settings.rules(), peers.eras(), formats);
@@ -85,6 +91,11 @@ public final class MemberChanges {
     afterRestore();
   }
 
+  /** A node outside of its cluster would answer no request, so its callers must not wait. */
+  void reviewRefusal() {
+    replica.refuse(store.strangers().problem().or(diagnosis::removal));
+  }
+
   /** A snapshot may have shown a later era. */
   void afterRestore() {
     peers.eras().afterRestore().ifPresent(this::onActivated);
@@ -97,6 +108,7 @@ public final class MemberChanges {
     // Before the election's messages, or peers would elect another leader of the previous era.
     peers.eras().announce(event.era(), event.configuration());
     store.members(event.configuration());
+    reviewRefusal();
     if (Suspension.of(event.configuration(), context.self())) {
       peers.notices().tell();
     }

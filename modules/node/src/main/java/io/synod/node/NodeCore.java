@@ -105,7 +105,7 @@ public final class NodeCore implements MessageHandler {
     replication = new Replication(layers, detector, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders(), around.network(), () -> leadership().reviewCandidacy());
+        around.equalAtFounders(), around.network(), this::onStoreChecked);
     peers = Peers.of(
         layers, detector, around.network(), around.space(), around.passives(), questions,
         id -> around.inHost().map(in -> in.host().diskOf(id)).orElse(MemberFacts.Disk.GOOD));
@@ -331,6 +331,11 @@ public final class NodeCore implements MessageHandler {
     }
   }
 
+  private void onStoreChecked() {
+    members.reviewRefusal();
+    leadership.reviewCandidacy();
+  }
+
   private void onLeader(Optional<NodeId> leader) {
     boolean self = leader.equals(Optional.of(layers.context().self()));
     leader.ifPresent(peers.connected()::leads);
@@ -346,6 +351,7 @@ public final class NodeCore implements MessageHandler {
     replication.checks().check();
     supply.check();
     health.diagnosis().check();
+    members.reviewRefusal();
     peers.addresses().check();
     peers.connected().check(store.isFounding());
     if (peers.connected().lacksLeader()) {

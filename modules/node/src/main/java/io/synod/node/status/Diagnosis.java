@@ -125,6 +125,11 @@ public final class Diagnosis {
         : problemOfProtocol().or(vote::pending).or(disks::problem).map(Finding::text);
   }
 
+  /** Present if this node knows that it is no longer a member. */
+  public Optional<String> removal() {
+    return vote.problem().filter(found -> found.kind() == Kind.REMOVED).map(Finding::text);
+  }
+
   /** Whether there is neither a problem nor a warning now. */
   public boolean findsNothing() {
     return find().isEmpty() && warnings(Optional.empty()).isEmpty();

@@ -234,10 +234,8 @@ public final class StoreChecks {
       refused(e.peer(), e.known());
     } else if (event instanceof StoreEvent.Replaced) {
       losses.firstStoreLost();
-    } else if (event instanceof StoreEvent.ResultChanged) {
-      changed.run();
-    } else if (event instanceof StoreEvent.ConflictChanged) {
-      replica.refuse(strangers.problem());
+    } else if (event instanceof StoreEvent.ResultChanged
+        || event instanceof StoreEvent.ConflictChanged) {
       changed.run();
     } else if (event instanceof StoreEvent.OldCopyFound e) {
       throw StoreRefusedException.oldCopy(
