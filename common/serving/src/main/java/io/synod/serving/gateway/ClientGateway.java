@@ -61,6 +61,8 @@ public final class ClientGateway implements ClientReceiver {
   public record Reports(EventLog log, Traffic traffic, CommandSampler sampler) {}
 
   private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  /** A request of any size may wait alone, and so behind the two pings that announce it. */
+  private static final long NOTES_WEIGHT = 2L * MessageSizes.of(new ClientMessage.Ping(0));
 
   private final NodeId self;
   private final String cluster;
@@ -114,7 +116,7 @@ public final class ClientGateway implements ClientReceiver {
     }
     int weight = MessageSizes.of(message);
     long before = from.addRequested(weight);
-    boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
+    boolean fits = before <= NOTES_WEIGHT || before + weight <= limits.requestsOfOne();
     Arrived arrived = new Arrived(this, from, message, from.limit(), weight);
     if (!fits || !loop.offer(arrived, limits.bytes)) {
       from.addRequested(-weight);
