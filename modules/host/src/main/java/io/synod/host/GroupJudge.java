@@ -65,6 +65,18 @@ public final class GroupJudge implements Placer.Health {
         || entries.group(GroupEntry.MASTER.name()).filter(one -> mayWork(one, works)).isPresent());
   }
 
+  /**
+   * Whether that copy, if it is the leader in office, goes on although no new leader could be
+   * elected. False without the group's plugins.
+   */
+  boolean dependsOn(GroupEntry group, Copy leader, Predicate<Copy> runs) {
+    Set<NodeId> failed = down(group, runs);
+    return !failed.isEmpty() && runs.test(leader) && known.apply(group.shape())
+        .flatMap(its -> its.rules().judge(its.of(group.shape(), group.layout().copies()))
+            .tolerance())
+        .filter(tolerance -> tolerance.dependsOn(leader.id(), failed)).isPresent();
+  }
+
   /** For a host that lacks the plugins of the group. */
   private static boolean usuallySuffice(Shape shape, List<Boolean> running) {
     return shape.mastered() || !shape.passives().isEmpty()
@@ -135,10 +147,16 @@ public final class GroupJudge implements Placer.Health {
             + hostsDown(after, runs) + ". Start those hosts, or move their replicas first");
       }
     }
-    if (!before.layout().moving() && !mayWork(before, runs)) {
+    if (!before.layout().moving() && !mayWork(before, runs) && !needsItsLeader(before, runs)) {
       throw new IllegalArgumentException("it decides nothing without the replicas at "
           + hostsDown(before, runs) + ". Start those hosts first");
     }
+  }
+
+  /** The directory does not know who leads, so any running copy may. */
+  private boolean needsItsLeader(GroupEntry group, Predicate<Copy> runs) {
+    return group.layout().copies().stream().filter(runs).findFirst()
+        .filter(copy -> dependsOn(group, copy, runs)).isPresent();
   }
 
   private ShapeRules rules(Shape shape) {
@@ -161,6 +179,11 @@ public final class GroupJudge implements Placer.Health {
     int then = tolerates(after, runs).orElse(-1);
     if (then < tolerates(before, runs).orElse(-1)) {
       warnings.add(then > 0 ? "it then tolerates fewer failures" : "it then tolerates no failure");
+    }
+    if (needsItsLeader(before, runs)) {
+      warnings.add("no new leader could be elected without the replicas at "
+          + hostsDown(before, runs) + ", so the change waits for them unless the group still has"
+          + " its leader");
     }
     if (then == 0 && !after.outdated().isEmpty()) {
       warnings.add("it pauses while a replica restarts");

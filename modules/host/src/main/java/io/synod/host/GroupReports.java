@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What the hosts have said about their replicas, and what follows for each group. */
 final class GroupReports {
@@ -82,12 +83,21 @@ final class GroupReports {
   }
 
   boolean serves(GroupEntry group) {
-    return judge.serves(group, entries, this::works);
+    return judge.serves(group, entries, this::works) || dependsOnLeader(group, this::of);
   }
 
   private boolean servesAnywhere(GroupEntry group) {
-    return judge.serves(
-        group, entries, copy -> relayed(copy).orElseGet(() -> of(copy)).health().isReady());
+    Function<Copy, ReplicaReport> heard = copy -> relayed(copy).orElseGet(() -> of(copy));
+    return judge.serves(group, entries, copy -> heard.apply(copy).health().isReady())
+        || dependsOnLeader(group, heard);
+  }
+
+  /** Whether a copy leads and goes on, although too few work to elect another one. */
+  private boolean dependsOnLeader(GroupEntry group, Function<Copy, ReplicaReport> report) {
+    return group.layout().all().stream()
+        .filter(copy -> report.apply(copy).state() == ReplicaReport.State.LEADING)
+        .anyMatch(leader ->
+            judge.dependsOn(group, leader, copy -> report.apply(copy).health().isReady()));
   }
 
   private Optional<ReplicaReport> relayed(Copy copy) {
@@ -107,7 +117,8 @@ final class GroupReports {
   boolean worksSomewhere(GroupEntry group) {
     return judge.mayWork(group, copy -> runs(copy) || isUnreported(copy))
         && group.layout().all().stream()
-            .anyMatch(copy -> works(copy) || isUnreported(copy) && !hosts.isDown(copy.host()));
+            .anyMatch(copy -> works(copy) || isUnreported(copy) && !hosts.isDown(copy.host()))
+        || dependsOnLeader(group, this::of);
   }
 
   private boolean isUnreported(Copy copy) {
@@ -125,7 +136,8 @@ final class GroupReports {
   private OptionalInt tolerates(GroupEntry group) {
     return hasUnknownVoters(group) || !group.isMaster() && group.shape().resolved().isEmpty()
         ? OptionalInt.empty() : judge.tolerates(group, this::works).stream()
-            .map(more -> more < 0 && !serves(group) && servesAnywhere(group) ? 0 : more)
+            .map(more -> more < 0 && !judge.serves(group, entries, this::works)
+                && servesAnywhere(group) ? 0 : more)
             .findFirst();
   }
 

@@ -8,6 +8,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.Peers;
 import io.synod.node.status.Diagnosis;
+import io.synod.node.status.MemberView;
 import io.synod.node.status.StatusParts;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.MemberFacts;
@@ -37,7 +38,7 @@ final class StopCheck {
 
   private final NodeCore core;
   private final Peers peers;
-  private final MemberFacts.Source facts;
+  private final MemberView facts;
   private final Diagnosis diagnosis;
   private final NodeContext context;
   private final NodeId leaving;
@@ -82,13 +83,25 @@ final class StopCheck {
       checkMaster(active, failed);
     } else if (!tolerance.survives(Collections.singleton(leaving))) {
       then.accept(Optional.of(whyIndispensable(active)));
-    } else if (context.clock().nanos() - begin >= GIVE_UP_NANOS) {
-      then.accept(Optional.of("the others cannot go on without it, because "
-          + Unfit.describe(unfit) + ". Wait for them, or repair them first"));
-    } else {
+    } else if (context.clock().nanos() - begin < GIVE_UP_NANOS) {
       unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
       TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
+    } else if (isServed && leaderGoesOn(tolerance, failed)) {
+      then.accept(isIdle(tolerance) ? Optional.empty() : Optional.of("no new leader could be"
+          + " elected without it, because " + Unfit.describe(unfit) + ". Repair them first"));
+    } else {
+      then.accept(Optional.of("the others cannot go on without it, because "
+          + Unfit.describe(unfit) + ". Wait for them, or repair them first"));
     }
+  }
+
+  private boolean leaderGoesOn(Tolerance tolerance, Set<NodeId> failed) {
+    return facts.leaderInOffice().filter(id -> tolerance.dependsOn(id, failed)).isPresent();
+  }
+
+  /** Whether no quorum counts on the leaving member now. Its restart may be the repair. */
+  private boolean isIdle(Tolerance tolerance) {
+    return !tolerance.members().contains(leaving) || !facts.statusOf(leaving).isVoting();
   }
 
   private MemberFacts factsOf(NodeId id) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * The data from which the plan of a change is computed.
  *
  * @param members the facts about each node of {@code status}
+ * @param leader the one that is in office, as far as this node knows
  * @param decided the last decided instance that this node knows
  * @param retained the first instance whose decision is still in memory; a node that needs
  *     earlier ones receives the snapshot
@@ -22,8 +23,9 @@ import java.util.Optional;
  * @param logBytes size of the decisions since then
  */
 public record PlanInput(
-    MembershipStatus status, Map<NodeId, MemberFacts> members, InstanceId decided,
-    InstanceId retained, InstanceId snapshot, long snapshotBytes, long logBytes, int logFormat) {
+    MembershipStatus status, Map<NodeId, MemberFacts> members, Optional<NodeId> leader,
+    InstanceId decided, InstanceId retained, InstanceId snapshot, long snapshotBytes, long logBytes,
+    int logFormat) {
   /** Empty for a node that is neither a member nor a candidate. */
   public Optional<MemberFacts> member(NodeId id) {
     return Optional.ofNullable(members.get(id));

@@ -513,7 +513,9 @@ public final class ReconfigurationCoordinator {
     List<NodeId> staying = others.stream()
         .filter(m -> m.role().leads() && wanted.mayLead(m.id()) && !tracker.isWithoutVote(m))
         .map(Member::id).filter(configurations.activeConfiguration()::mayLead).toList();
-    Optional<NodeId> successor = leaves || untried && rules().node().fixedLeader().isEmpty()
+    boolean handsOver = leaves || untried && rules().node().fixedLeader().isEmpty();
+    Optional<NodeId> successor = handsOver
+        && !rules().tolerance(change.before).dependsOn(self, this::answers)
         ? node.handover().toOneOf(
             staying, "the change " + (leaves ? "removes" : "moves") + " this node")
         : Optional.empty();

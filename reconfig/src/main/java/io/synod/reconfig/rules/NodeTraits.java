@@ -2,6 +2,7 @@ package io.synod.reconfig.rules;
 
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
@@ -23,11 +24,13 @@ import java.util.stream.Stream;
  * @param durable whether the storage survives the end of the process
  * @param firstAuthority who decides the next era, unless an era names that
  * @param automatic the failovers that the leader begins without a command
+ * @param mode as {@link Plugins.Consensus#mode}
  * @param names the chosen plugins, only for the text of refusals
  */
 public record NodeTraits(
     Optional<NodeId> fixedLeader, boolean needsLease, boolean stable, boolean durable,
-    Authority firstAuthority, List<Failover> automatic, Map<Slot, String> names) {
+    Authority firstAuthority, List<Failover> automatic, Optional<ConsensusMode> mode,
+    Map<Slot, String> names) {
 
   /** A slot that is missing counts as if it had the plugin of {@code multi-paxos}. */
   public static NodeTraits of(Map<Slot, ? extends Plugin> chosen, Settings settings) {
@@ -45,6 +48,8 @@ public record NodeTraits(
         in(chosen, Slot.RECONFIG, Plugins.Reconfig.class)
             .flatMap(Plugins.Reconfig::authority).orElse(Authority.LOG),
         Stream.of(Failover.values()).filter(way -> way.timeoutNanos(settings) > 0).toList(),
+        in(chosen, Slot.CONSENSUS, Plugins.Consensus.class).map(Plugins.Consensus::mode)
+            .orElse(Optional.of(ConsensusMode.FAST)),
         names);
   }
 
@@ -56,12 +61,18 @@ public record NodeTraits(
   public NodeTraits running(ProtocolStack layers) {
     boolean byLog = layers.configurations().decidedByLog(layers.context().initialConfiguration());
     return new NodeTraits(fixedLeader, needsLease, layers.stable(), layers.durable(),
-        byLog ? Authority.LOG : Authority.MASTER, automatic, names);
+        byLog ? Authority.LOG : Authority.MASTER, automatic, mode, names);
   }
 
   /** Whether a master decides the era after one with that configuration. */
   public boolean hasMaster(Configuration configuration) {
     return configuration.authority().orElse(firstAuthority) == Authority.MASTER;
+  }
+
+  /** Whether a leader is known to run phase 1 only when it takes office. */
+  boolean readsOnce(Configuration configuration) {
+    return mode.filter(usual -> configuration.mode().orElse(usual) == ConsensusMode.FAST)
+        .isPresent();
   }
 
   /** If the named leader has left the cluster, the first member that may lead takes its place. */

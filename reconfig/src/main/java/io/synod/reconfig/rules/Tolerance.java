@@ -54,7 +54,10 @@ public final class Tolerance {
         .flatMap(ids -> ids).distinct().toList();
   }
 
-  /** Whether the service goes on for good without these, if need be after a {@link Failover}. */
+  /**
+   * Whether the service goes on for good without these, whoever leads now; if need be after a
+   * {@link Failover}.
+   */
   public boolean survives(Set<NodeId> failed) {
     Set<NodeId> left = without(system.acceptors(), failed);
     if (!hasLeader(failed) || !system.isReadQuorum(left)) {
@@ -66,10 +69,27 @@ public final class Tolerance {
         || suspends && QuorumTraits.fitWithout(rules.quorums(), configuration, failed);
   }
 
-  /** Whether this configuration itself has a leader and its quorums without these. */
+  /** Whether a new leader could be elected in this configuration, and decide, without these. */
   public boolean decidesWithout(Set<NodeId> failed) {
     Set<NodeId> left = without(system.acceptors(), failed);
     return hasLeader(failed) && QuorumSystem.hasBothQuorums(system, left);
+  }
+
+  /**
+   * Whether that leader, which has finished phase 1, goes on without these, although no new leader
+   * could: the others are a write quorum, but no read quorum.
+   */
+  public boolean dependsOn(NodeId leader, Set<NodeId> failed) {
+    Set<NodeId> left = without(system.acceptors(), failed);
+    return !system.isReadQuorum(left) && system.isWriteQuorum(left) && !failed.contains(leader)
+        && hasLeader(failed) && rules.node().readsOnce(configuration);
+  }
+
+  /** The same while only those acceptors answer. */
+  public boolean dependsOn(NodeId leader, Predicate<NodeId> answers) {
+    Set<NodeId> silent = new TreeSet<>(system.acceptors());
+    silent.removeIf(answers);
+    return dependsOn(leader, silent);
   }
 
   private boolean hasLeader(Set<NodeId> failed) {
@@ -157,17 +177,21 @@ public final class Tolerance {
 
   /** What may still fail while only the {@code available} members answer and have their votes. */
   public ChangePlan.FaultTolerance with(Predicate<NodeId> available, List<NodeId> confirming) {
-    return with(available, List.of(), confirming);
+    return with(available, List.of(), confirming, Optional.empty());
   }
 
   /**
    * The same while the state machines of some replicas are {@code behind}. The loss of the others
    * then stops the service. If all are, the cluster is only slow.
+   *
+   * @param leader the one that is in office, if there is one
    */
-  public ChangePlan.FaultTolerance with(
-      Predicate<NodeId> available, List<NodeId> behind, List<NodeId> confirming) {
+  public ChangePlan.FaultTolerance with(Predicate<NodeId> available, List<NodeId> behind,
+      List<NodeId> confirming, Optional<NodeId> leader) {
     List<NodeId> silent = members().stream().filter(available.negate()).sorted().toList();
-    List<NodeId> loss = smallestLoss(new TreeSet<>(silent));
+    Set<NodeId> failed = new TreeSet<>(silent);
+    List<NodeId> loss = leader.filter(id -> dependsOn(id, failed)).map(List::of)
+        .orElseGet(() -> smallestLoss(failed));
     List<NodeId> serving = members().stream().filter(configuration::mayLead).filter(available)
         .filter(id -> !behind.contains(id)).sorted().toList();
     loss = serving.isEmpty() || loss.size() <= serving.size() ? loss : serving;

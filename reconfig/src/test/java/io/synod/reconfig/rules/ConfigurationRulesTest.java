@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -35,12 +36,13 @@ class ConfigurationRulesTest {
       "majority", new MajorityPlugin(), "all", new WriteAllPlugin(), "cheap", new CheapPlugin(),
       "flexible", new FlexiblePlugin(), "own", new CheapPlugin());
 
-  /** {@code traits} may have the words master, lease, fixed and manual. */
+  /** {@code traits} may have the words master, lease, fixed, classic and manual. */
   private static ConfigurationRules rules(String traits) {
     return new ConfigurationRules(new Quorums(PLUGINS::get)::unchecked, new NodeTraits(
         Optional.of(N1).filter(id -> traits.contains("fixed")), traits.contains("lease"), true,
         true, traits.contains("master") ? Authority.MASTER : Authority.LOG,
         traits.contains("manual") ? List.of() : List.of(Failover.AUXILIARIES, Failover.MASTER),
+        Optional.of(traits.contains("classic") ? ConsensusMode.CLASSIC : ConsensusMode.FAST),
         Map.of()));
   }
 
@@ -174,5 +176,19 @@ class ConfigurationRulesTest {
         any -> any.equals(before) ? sound : throwing, rules("lease").node());
     assertThat(rules.judge(before, before.quorum("own")).refusals()).asString()
         .contains("NoClassDefFoundError: Missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', flexible:write=2, n1, n1 n2, 0", "fixed, flexible:write=2, n1, n1 n2, 0",
+    "'', flexible:write=2, n3, n1 n2, -1", "'', flexible:write=2, , n1 n2, -1",
+    "'', flexible:write=2, n1, n1, -1", "'', flexible:read=2, n1, n1 n2, -1",
+    "classic, flexible:write=2, n1, n1 n2, -1", "lease, flexible:write=2, n1, n1 n2, -1",
+    "'', majority, n1, n1 n2, -1"})
+  void aLeaderInOfficeNeedsOnlyAWriteQuorum(
+      String traits, String quorum, String leader, String running, int failures) {
+    assertThat(rules(traits).tolerance(of("aaaa", quorum)).with(id -> running.contains(id.name()),
+        List.of(), List.of(), Optional.ofNullable(leader).map(NodeId::of)).tolerates())
+        .isEqualTo(failures);
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.node.status;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -31,6 +32,7 @@ import io.synod.peers.fitness.ServingReplicas;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.machine.MachineReports;
 import io.synod.replication.verify.DivergenceChecks;
@@ -55,6 +57,8 @@ public final class MemberView implements MemberFacts.Source {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final Function<Configuration, QuorumSystem> quorums;
+  private final ConfigurationRules rules;
+  private final WeakLeaderElection election;
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
   private final StoreChecks store;
@@ -74,6 +78,8 @@ public final class MemberView implements MemberFacts.Source {
     this.context = layers.context();
     this.configurations = layers.configurations();
     this.quorums = layers.quorums();
+    this.rules = settings.rules();
+    this.election = layers.election();
     this.broadcast = layers.broadcast();
     this.checks = checks;
     this.machines = machines;
@@ -84,7 +90,7 @@ public final class MemberView implements MemberFacts.Source {
     this.disks = peers.disks();
     this.notices = peers.notices();
     this.settings = settings;
-    this.tolerance = new PresentTolerance(settings.rules());
+    this.tolerance = new PresentTolerance(rules);
     this.absent = peers.absent();
     this.history = new LogHistory<>(context.clock(), LAG_NANOS + MemberStatus.SILENT.toNanos());
   }
@@ -189,10 +195,32 @@ public final class MemberView implements MemberFacts.Source {
     return stores.isEmpty() ? start.strip() : start + look;
   }
 
-  boolean hasQuorum(Configuration active) {
-    return isQuorum(active, MemberStatus::isVoting);
+  /** This node once it has finished phase 1, or another one that is elected and heard. */
+  public Optional<NodeId> leaderInOffice() {
+    return broadcast.leading() ? Optional.of(context.self())
+        : election.leader().filter(id -> !id.equals(context.self()) && detector.hears(id));
   }
 
+  /** Whether the acceptors that vote now suffice for the leader in office, or for a new one. */
+  boolean hasQuorum(Configuration active) {
+    return isQuorum(active, MemberStatus::isVoting) || irreplaceableLeader(active).isPresent();
+  }
+
+  /** The leader in office, if it can go on, but no new leader could be elected. */
+  Optional<NodeId> irreplaceableLeader(Configuration active) {
+    Set<NodeId> missing = notVoting(active);
+    return leaderInOffice()
+        .filter(id -> !missing.isEmpty() && rules.tolerance(active).dependsOn(id, missing));
+  }
+
+  /** The acceptors that do not answer, or have no vote. */
+  Set<NodeId> notVoting(Configuration active) {
+    Set<NodeId> missing = new TreeSet<>(active.acceptors());
+    missing.removeIf(id -> statusOf(id).isVoting());
+    return missing;
+  }
+
+  /** Whether these acceptors would suffice for a new leader. */
   boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
     QuorumSystem system = quorums.apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
@@ -203,13 +231,9 @@ public final class MemberView implements MemberFacts.Source {
   /** The missing acceptors, with the reasons. The script for Kubernetes knows the first words. */
   String missing(Configuration active) {
     List<String> all = new ArrayList<>();
-    Set<NodeId> silent = new TreeSet<>();
-    for (Member member : active.members()) {
-      MemberStatus status = statusOf(member.id());
-      if (member.role().votes() && !status.isVoting()) {
-        all.add(member.id() + " (" + why(member, status) + ")");
-        silent.add(member.id());
-      }
+    Set<NodeId> silent = notVoting(active);
+    for (NodeId id : silent) {
+      all.add(id + " (" + why(active.member(id).orElseThrow(), statusOf(id)) + ")");
     }
     return "these acceptors are missing: " + String.join(", ", all) + ". " + advice(silent);
   }
@@ -278,6 +302,7 @@ public final class MemberView implements MemberFacts.Source {
     List<MemberStatus> all = ids.stream().map(this::statusOf).toList();
     return new MembershipStatus(known.active(), active(), decided, pending, change, all,
         active().learners().contains(context.self())
-            ? Optional.of(tolerance.of(active(), pending, all, this)) : Optional.empty());
+            ? Optional.of(tolerance.of(active(), pending, all, this, leaderInOffice()))
+            : Optional.empty());
   }
 }

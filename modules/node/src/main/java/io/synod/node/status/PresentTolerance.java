@@ -22,24 +22,25 @@ final class PresentTolerance {
 
   private record Situation(
       List<Configuration> eras, List<NodeId> available, List<NodeId> behind,
-      List<NodeId> confirming) {}
+      List<NodeId> confirming, Optional<NodeId> leader) {}
 
   PresentTolerance(ConfigurationRules rules) {
     this.rules = rules;
   }
 
   FaultTolerance of(Configuration active, Optional<Configuration> pending,
-      List<MemberStatus> members, MemberFacts.Source facts) {
+      List<MemberStatus> members, MemberFacts.Source facts, Optional<NodeId> leader) {
     Situation now = new Situation(Stream.concat(Stream.of(active), pending.stream()).toList(),
         members.stream().map(MemberStatus::id)
             .filter(id -> Fitness.forQuorum(facts.factsOf(id)).isEmpty()).toList(),
         ServingReplicas.of(active, facts::factsOf).withMachineBehind(),
-        members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList());
+        members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList(),
+        leader);
     if (!now.equals(searched)) {
       searched = now;
       found = now.eras().stream()
           .map(era -> rules.tolerance(era)
-              .with(now.available()::contains, now.behind(), now.confirming()))
+              .with(now.available()::contains, now.behind(), now.confirming(), now.leader()))
           .min(Comparator.comparingInt(FaultTolerance::tolerates)).orElseThrow();
     }
     return found;

@@ -16,23 +16,27 @@ import java.util.stream.Stream;
 
 /**
  * The warnings about the members: with auxiliaries or a master, the service continues with one
- * main acceptor only; one replica alone can serve; a member runs, but cannot connect. Loop thread
- * only.
+ * main acceptor only; one replica alone can serve; no new leader could be elected; a member runs,
+ * but cannot connect. Loop thread only.
  */
 final class Risks {
   private final MemberView members;
+  private final IrreplaceableLeader leader;
   private final BooleanSupplier hasMaster;
 
-  Risks(MemberView members, BooleanSupplier hasMaster) {
+  Risks(MemberView members, IrreplaceableLeader leader, BooleanSupplier hasMaster) {
     this.members = members;
+    this.leader = leader;
     this.hasMaster = hasMaster;
   }
 
   /** Asked only while a leader works, because otherwise the problem names the missing members. */
   List<Finding> all() {
     Configuration active = members.active();
-    return Stream.of(oneDisk(active).or(() -> silentAuxiliaries(active)), oneServingReplica(),
-        mismatch(active)).flatMap(Optional::stream).toList();
+    return Stream.of(
+        leader.warning().flatMap(text -> warning(text, "a new leader could be elected again")),
+        oneDisk(active).or(() -> silentAuxiliaries(active)), oneServingReplica(), mismatch(active))
+        .flatMap(Optional::stream).toList();
   }
 
   private Optional<Finding> oneServingReplica() {

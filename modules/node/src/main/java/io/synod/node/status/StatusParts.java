@@ -25,7 +25,8 @@ public final class StatusParts {
             () -> replica.goal().stored(), isInHost),
         peers.disks(), stallCauses, new Backlog(layers.context(), layers.configurations(),
             layers.broadcast(), replica, peers.detector()::hears),
-        new Risks(members, () -> !layers.configurations().decidedByLog()));
+        new Risks(members, new IrreplaceableLeader(members, settings.rules(), isInHost),
+            () -> !layers.configurations().decidedByLog()));
     this.diagnosis = new Diagnosis(layers.context(), layers.election(), layers.broadcast(), replica,
         peers.detector(), members, sources);
     this.master = new MasterWatch(layers.context(), layers.configurations(), layers.acceptor(),

@@ -154,7 +154,7 @@ public final class StatusReport {
     Map<NodeId, MemberFacts> facts = new TreeMap<>();
     members.memberStatuses().forEach(member -> facts.put(member.id(), view.factsOf(member.id())));
     return new PlanInput(
-        members, facts, broadcast.decided(), broadcast.firstIndex(),
+        members, facts, view.leaderInOffice(), broadcast.decided(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE),
         snapshot().map(SnapshotInfo::length).orElse(0L), policy.bytes(),
         machine.format());

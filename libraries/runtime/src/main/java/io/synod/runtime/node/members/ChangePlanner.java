@@ -70,9 +70,9 @@ final class ChangePlanner {
     if (refusals.isEmpty()) {
       verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
     }
-    FaultTolerance now = faultTolerance(rules.tolerance(before), before, Set.of());
+    FaultTolerance now = faultTolerance(rules.tolerance(before), before, Set.of(), facts.leader());
     FaultTolerance then = verdict.tolerance().filter(any -> verdict.refusals().isEmpty())
-        .map(tolerance -> faultTolerance(tolerance, after, joining))
+        .map(tolerance -> faultTolerance(tolerance, after, joining, Optional.empty()))
         .orElseGet(() -> new FaultTolerance(after, -1, List.of(), List.of()));
     FaultTolerance weaker = then.tolerates() < now.tolerates() ? then : now;
     compare(now, then, after);
@@ -107,11 +107,11 @@ final class ChangePlanner {
         && (otherStore || status.filter(MemberStatus::reserve).isPresent());
   }
 
-  private FaultTolerance faultTolerance(
-      Tolerance tolerance, Configuration configuration, Set<NodeId> joining) {
+  private FaultTolerance faultTolerance(Tolerance tolerance, Configuration configuration,
+      Set<NodeId> joining, Optional<NodeId> leader) {
     return tolerance.with(id -> isAvailable(id, joining), facts.serving().withMachineBehind(),
         configuration.passive().stream().filter(member -> confirmsRestart(member, joining))
-            .map(Member::id).toList());
+            .map(Member::id).toList(), leader);
   }
 
   /** The status shows what a witness does; for a new one, its plugin says what it will do. */
@@ -138,7 +138,10 @@ final class ChangePlanner {
   private void compare(FaultTolerance now, FaultTolerance then, Configuration after) {
     List<NodeId> away = now.silent().stream().filter(id -> !votesForChange(id, Set.of())).toList();
     Tolerance present = rules.tolerance(now.configuration());
-    if (!present.survives(Set.copyOf(away)) && !present.decidesWithout(Set.copyOf(away))) {
+    if (facts.leader().filter(id -> present.dependsOn(id, Set.copyOf(away))).isPresent()) {
+      warnings.add("the leader " + facts.leader().get() + " must not stop before the change is"
+          + " active: no new leader could be elected without " + away);
+    } else if (!present.survives(Set.copyOf(away)) && !present.decidesWithout(Set.copyOf(away))) {
       refusals.add("the service has stopped: " + away
           + " do not answer or have no vote, and the other acceptors are not a quorum");
     }
