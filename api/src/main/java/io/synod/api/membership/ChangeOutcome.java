@@ -14,13 +14,22 @@ public sealed interface ChangeOutcome {
    * members and may be shut down.
    *
    * <p>Later releases may add components.
+   *
+   * @param warnings effects that were perhaps not wanted, such as other quorums among the members
+   *     that stay
    */
   @MayGrow
-  record Active(Era era, Configuration configuration, List<NodeId> safeToStop)
-      implements ChangeOutcome {
-    /** Copies the list. */
+  record Active(Era era, Configuration configuration, List<NodeId> safeToStop,
+      List<String> warnings) implements ChangeOutcome {
+    /** Copies the lists. */
     public Active {
       safeToStop = List.copyOf(safeToStop);
+      warnings = List.copyOf(warnings);
+    }
+
+    /** Without warnings. */
+    public Active(Era era, Configuration configuration, List<NodeId> safeToStop) {
+      this(era, configuration, safeToStop, List.of());
     }
   }
 

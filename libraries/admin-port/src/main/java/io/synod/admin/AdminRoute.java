@@ -63,8 +63,8 @@ public enum AdminRoute {
   MEMBERS(Scope.NODE, Form.GET, "/members",
       "the members and a pending change, as `members list --json`"),
   CHANGE_MEMBERS(Scope.NODE, Form.POST_WITH_BODY, "/members",
-      "makes a [change](#bodies), and returns the new `era`, its `members` and `safeToStop` when"
-          + " it is active"),
+      "makes a [change](#bodies), and returns the new `era`, its `members`, `safeToStop` and"
+          + " `warnings` when it is active"),
   CANCEL_CHANGE(Scope.NODE, Form.POST, "/members/cancel",
       "returns the `cancelled` changes; 409 if none is pending or it is too late"),
   PLAN_CHANGE(Scope.NODE, Form.POST_WITH_BODY, "/members/plan",

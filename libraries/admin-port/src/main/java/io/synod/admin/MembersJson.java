@@ -61,6 +61,7 @@ final class MembersJson {
     fields.putAll(configuration(active.configuration()));
     fields.put("activeMillis", millis);
     fields.put("safeToStop", names(active.safeToStop()));
+    fields.put("warnings", active.warnings());
     return fields;
   }
 

@@ -197,6 +197,7 @@
     answer(make('p', 'The change is under way. The top of the page says what it waits for.'));
     const done = await send('/members', body);
     answer(make('p', `Done in ${done.activeMillis} ms: era ${done.era} is active.`, 'good'),
+      ...done.warnings.map(text => make('p', text, 'warn')),
       make('p', done.safeToStop.length > 0
         ? 'You can stop ' + done.safeToStop.join(', ') + ' now.' : ''));
   };

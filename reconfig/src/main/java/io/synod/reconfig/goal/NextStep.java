@@ -4,6 +4,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.QuorumShape;
 import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.reconfig.rules.Verdict;

@@ -156,7 +156,8 @@ public final class QuorumTraits {
     return kinds;
   }
 
-  private static int kind(QuorumSystem system, Set<NodeId> some) {
+  /** Equal for two sets if they are the same kinds of quorum. */
+  static int kind(QuorumSystem system, Set<NodeId> some) {
     return (system.isReadQuorum(some) ? 2 : 0) + (system.isWriteQuorum(some) ? 1 : 0);
   }
 }

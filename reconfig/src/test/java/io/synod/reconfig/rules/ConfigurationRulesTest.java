@@ -14,6 +14,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
 import io.synod.quorum.CheapPlugin;
 import io.synod.quorum.FlexiblePlugin;
+import io.synod.quorum.GridPlugin;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.quorum.WriteAllPlugin;
 import java.lang.reflect.Proxy;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +36,7 @@ class ConfigurationRulesTest {
   private static final NodeId N3 = NodeId.of("n3");
   private static final Map<String, Plugins.Quorum> PLUGINS = Map.of(
       "majority", new MajorityPlugin(), "all", new WriteAllPlugin(), "cheap", new CheapPlugin(),
-      "flexible", new FlexiblePlugin(), "own", new CheapPlugin());
+      "flexible", new FlexiblePlugin(), "own", new CheapPlugin(), "grid", new GridPlugin());
 
   /** {@code traits} may have the words master, lease, fixed, classic and manual. */
   private static ConfigurationRules rules(String traits) {
@@ -190,5 +192,23 @@ class ConfigurationRulesTest {
     assertThat(rules(traits).tolerance(of("aaaa", quorum)).with(id -> running.contains(id.name()),
         List.of(), List.of(), Optional.ofNullable(leader).map(NodeId::of)).tolerates())
         .isEqualTo(failures);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "grid:rows=2, a b c d, a c d e, true", "grid:rows=2, a b d e, a c d e, false",
+    "grid:rows=2, a b c d, a b c d e f, true", "grid:rows=2, a b d e, a b c d e f, false",
+    "grid:rows=2, a b c d, a b c, true", "grid:rows=2, a b c, b c d, true",
+    "grid:rows=2, a b c d e f g h i j k l, a c d e f g h i j k l m, true",
+    "majority, a b c, a c d, false", "majority, a b c, a b c d, false",
+    "flexible:read=2, a b c d, a b c, false", "grid:rows=2, a b c d, a, false"})
+  void aChangeThatMovesOtherMembersWarns(String quorum, String from, String to, boolean warns) {
+    assertThat(QuorumShift.warning(rules("").quorums(), named(from, quorum), named(to, quorum))
+        .isPresent()).isEqualTo(warns);
+  }
+
+  private static Configuration named(String names, String quorum) {
+    return new Configuration(
+        Stream.of(names.split(" ")).map(id -> Member.initial(id, id + ":1")).toList(), quorum);
   }
 }

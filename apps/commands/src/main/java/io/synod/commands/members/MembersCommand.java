@@ -151,18 +151,20 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   private void report(JsonNode done) {
     if (json) {
       line(done).put("quorum", done.path("quorum")).put("mode", done.path("mode"))
-          .put("authority", MembersReport.orNull(done.path("authority"))).print(out());
+          .put("authority", MembersReport.orNull(done.path("authority")))
+          .put("warnings", MembersReport.orEmpty(done.path("warnings"))).print(out());
       return;
     }
     new Table("era", "members", "quorum", "mode", "active after ms").row(
         done.path("era").asText(), MembersReport.ids(done.path("members")),
         done.path("quorum").asText(), MembersReport.text(done, "mode"),
         done.path("activeMillis").asText()).print(out());
+    done.path("warnings").forEach(warning -> out().println("warning: " + warning.asText()));
     JsonNode left = done.path("safeToStop");
     if (!left.isEmpty()) {
       out().println(MembersReport.ids(left) + " may be switched off now");
-      out().flush();
     }
+    out().flush();
   }
 
   /** The current members, to show them after a refusal; empty if the node does not answer. */

@@ -17,6 +17,7 @@ import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Failover;
+import io.synod.reconfig.rules.QuorumShift;
 import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.reconfig.rules.Tolerance;
 import io.synod.reconfig.rules.Verdict;
@@ -67,6 +68,7 @@ final class ChangePlanner {
     Verdict verdict = rules.judge(before, after, id -> votesForChange(id, joining));
     refusals.addAll(verdict.refusals());
     warnings.addAll(verdict.inherited());
+    QuorumShift.warning(rules.quorums(), before, after).ifPresent(warnings::add);
     if (refusals.isEmpty()) {
       verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
     }

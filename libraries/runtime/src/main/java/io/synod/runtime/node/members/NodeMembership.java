@@ -24,6 +24,7 @@ import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.QuorumShift;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -222,7 +224,8 @@ public final class NodeMembership implements Membership {
           services.completions.run(() -> progress.accept(step));
           query.answer(step);
         }));
-    return aside("join", () -> addition.at(others))
+    return aside("join", () -> withWarnings(addition.at(others), after -> after.members(
+            after.members().stream().filter(m -> !m.id().equals(add.seat().id())).toList())))
         .thenCompose(outcome -> caller.ask(query -> query.answer(outcome)));
   }
 
@@ -269,9 +272,13 @@ public final class NodeMembership implements Membership {
   private CompletionStage<ChangeOutcome> request(
       Optional<Era> expected, Change asked, UnaryOperator<Configuration> change,
       Consumer<String> progress) {
-    return caller.ask(query ->
+    AtomicReference<Configuration> replaced = new AtomicReference<>();
+    return caller.<ChangeOutcome>ask(query ->
         core.members().client().change(expected, asked.text(),
-        before -> completed(asked, change.apply(before), core.report().status().logFormat()),
+        before -> {
+          replaced.set(before);
+          return completed(asked, change.apply(before), core.report().status().logFormat());
+        },
         new ReconfigurationClient.Listener() {
           @Override
           public void doing(String what) {
@@ -282,7 +289,17 @@ public final class NodeMembership implements Membership {
           public void done(ChangeOutcome outcome) {
             query.answer(outcome);
           }
-        }));
+        })).thenApply(outcome -> withWarnings(outcome, after -> replaced.get()));
+  }
+
+  /** The asked node finds them itself, because a leader of an earlier release would send none. */
+  private ChangeOutcome withWarnings(ChangeOutcome outcome, UnaryOperator<Configuration> before) {
+    if (!(outcome instanceof ChangeOutcome.Active active)) {
+      return outcome;
+    }
+    Configuration after = active.configuration();
+    return new ChangeOutcome.Active(active.era(), after, active.safeToStop(),
+        QuorumShift.warning(rules().quorums(), before.apply(after), after).stream().toList());
   }
 
   @Override

@@ -1,4 +1,4 @@
-package io.synod.reconfig.goal;
+package io.synod.reconfig.rules;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
@@ -13,19 +13,19 @@ import java.util.stream.Stream;
 
 /**
  * Which sets of acceptors can run the service. Only a quorum plugin knows sites, rows or weights,
- * so this is how a goal learns about them.
+ * so this is how goals and changes learn about them.
  */
-record QuorumShape(QuorumSystem system) {
+public record QuorumShape(QuorumSystem system) {
   /** If there are more sets of acceptors, so many are drawn. */
   private static final int SETS = 1 << 10;
 
   /** Among equally many acceptors, a higher number survives more combinations of failures. */
-  long strength() {
+  public long strength() {
     return sets().filter(some -> QuorumSystem.hasBothQuorums(system, some)).count();
   }
 
   /** Whether each quorum is one of {@code after}, with the successor in place of the other. */
-  boolean isKeptBy(QuorumSystem after, NodeId leaving, NodeId successor) {
+  public boolean isKeptBy(QuorumSystem after, NodeId leaving, NodeId successor) {
     return sets().allMatch(some -> {
       boolean reads = system.isReadQuorum(some);
       boolean writes = system.isWriteQuorum(some);
@@ -36,7 +36,17 @@ record QuorumShape(QuorumSystem system) {
     });
   }
 
-  private Stream<Set<NodeId>> sets() {
+  /** Whether the two can take each other's place in every quorum, as those of one row can. */
+  boolean areInterchangeable(NodeId one, NodeId other) {
+    return sets().filter(some -> some.contains(one) && !some.contains(other)).allMatch(some -> {
+      Set<NodeId> swapped = new TreeSet<>(some);
+      swapped.remove(one);
+      swapped.add(other);
+      return QuorumTraits.kind(system, some) == QuorumTraits.kind(system, swapped);
+    });
+  }
+
+  Stream<Set<NodeId>> sets() {
     int size = system.acceptors().size();
     LongStream sets = size <= Integer.numberOfTrailingZeros(SETS)
         ? LongStream.range(1, 1L << size) : new Random(size).longs(SETS);
