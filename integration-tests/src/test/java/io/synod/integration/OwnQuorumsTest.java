@@ -222,4 +222,13 @@ class OwnQuorumsTest {
     assertThatThrownBy(() -> nodes.add(builder(1, ONE).start()))
         .hasMessageContaining("put its jar");
   }
+
+  @Test
+  void aSingleMemberBeginsWithMajoritiesIfQuorumsWithoutParametersNeedMore() throws Exception {
+    Own forThree = new Own((all, copies) -> List.of(2, 2));
+
+    Node node = start(1, ONE, forThree, 1);
+
+    assertThat(result(node.status()).configuration().quorum()).isEqualTo("majority");
+  }
 }

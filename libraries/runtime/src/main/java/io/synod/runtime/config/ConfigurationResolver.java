@@ -13,6 +13,7 @@ import io.synod.node.variant.QuorumKeys;
 import io.synod.node.variant.UnknownVariantException;
 import io.synod.node.variant.VariantDefaults;
 import io.synod.quorum.MajorityPlugin;
+import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.runtime.config.check.CommandLimit;
 import io.synod.runtime.config.check.ConfigurationChecks;
 import io.synod.runtime.config.check.Doubts;
@@ -148,19 +149,15 @@ final class ConfigurationResolver {
    * may need more members. One member has no choice of quorums anyway.
    */
   private Configuration withQuorumsThatFit(Configuration initial, Map<Slot, Plugin> modules) {
-    boolean hasParameters = initial.quorum().contains(":");
-    if (initial.members().size() > 1 || !hasParameters) {
+    if (initial.members().size() > 1 || initial.quorum().equals(MajorityPlugin.NAME)
+        || !(modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum)
+        || QuorumTraits.error(new Quorums(name -> quorum), initial).isEmpty()) {
       return initial;
     }
-    try {
-      new Quorums(name -> (Plugins.Quorum) modules.get(Slot.QUORUM)).apply(initial);
-      return initial;
-    } catch (IllegalArgumentException e) {
-      warnings.add("the quorums " + initial.quorum() + " do not fit the only first member "
-          + initial.ids() + ", so the cluster begins with " + MajorityPlugin.NAME + "; 'synod"
-          + " members set … --quorum SPEC' gives it more members and other quorums");
-      return initial.quorum(MajorityPlugin.NAME);
-    }
+    warnings.add("the quorums " + initial.quorum() + " do not fit the only first member "
+        + initial.ids() + ", so the cluster begins with " + MajorityPlugin.NAME + "; 'synod"
+        + " members set … --quorum SPEC' gives it more members and other quorums");
+    return initial.quorum(MajorityPlugin.NAME);
   }
 
   private void checkKeys(Settings settings, NodeIdentity identity) {
