@@ -17,6 +17,7 @@ import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import io.synod.typed.rocksdb.RocksStateMachine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -112,6 +113,37 @@ class ImportTest {
         .hasMessageContaining("nothing was imported").hasCauseInstanceOf(NoSuchFileException.class);
 
     assertThat(Count.at(nodes.start("n1", founder(new Count(0), () -> new Count(5))))).isEqualTo(5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theNextStartRepeatsAnImportThatWasKilled(boolean mayBootstrap) throws Exception {
+    Path writing =
+        Files.createDirectories(nodes.data("n1").resolve("synod-unfinished/import/writing"));
+    Files.writeString(writing.resolve("identity"), "half");
+
+    assertThat(Count.at(nodes.start("n1", founder(new Count(0), () -> new Count(5))
+        .set("synod.bootstrap", Boolean.toString(mayBootstrap))))).isEqualTo(5);
+  }
+
+  @Test
+  void anImportThatRunsIsLeftAlone() throws Exception {
+    Node first = nodes.start("n1", founder(new Count(0), () -> {
+      assertThatThrownBy(founder(new Count(0), () -> new Count(6))::start)
+          .hasMessageContaining("is in use");
+      return new Count(5);
+    }));
+
+    assertThat(Count.at(first)).isEqualTo(5);
+  }
+
+  @Test
+  void theRemainsOfARestoreAreNotReplacedByAnImport() throws Exception {
+    Path restoring = Files.createDirectories(nodes.data("n1").resolve("synod-unfinished"));
+    Files.writeString(restoring.resolve("identity"), "half");
+
+    assertThatThrownBy(founder(new Count(0), () -> new Count(5))::start)
+        .hasMessageContaining("is not complete");
   }
 
   @Test

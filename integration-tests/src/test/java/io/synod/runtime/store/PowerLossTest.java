@@ -177,6 +177,20 @@ class PowerLossTest {
   }
 
   @Test
+  void theNextStartCompletesAnImport() throws Exception {
+    atEachChange(disk -> Files.createDirectories(files.root()),
+        disk -> new ImportDirectory(disk, data).fill(place -> fill(open(disk, place))),
+        completed -> {
+          ImportDirectory again = new ImportDirectory(files, data);
+          if (again.recover() || !NewDirectory.isInUse(data)) {
+            assertThat(completed).isFalse();
+            again.fill(place -> fill(open(files, place)));
+          }
+          assertFilled(open(files, data));
+        });
+  }
+
+  @Test
   void aNewHostStartsAgainAndHasWhatItAcknowledged() throws Exception {
     NodeConfig config = NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(Map.of(
         "synod.node", "h1", "synod.members", "h1@127.0.0.1:7001",

@@ -127,8 +127,10 @@ public final class NodeBuilder {
    *
    * <p>Nothing is called or written if the data directory is not empty, if {@code synod.bootstrap}
    * is false, or if {@code synod.members} does not name this node. So every node may make this call
-   * at every start. An import that fails leaves nothing. One that is killed leaves files, which the
-   * next start refuses and names.
+   * at every start. An import that fails leaves nothing. One that is killed is finished or repeated
+   * by the next start, even if {@code synod.bootstrap} is false by then. Write false into the file,
+   * and set {@code SYNOD_BOOTSTRAP=true} for the first start only: otherwise a founder that has
+   * lost its disk imports again, unless a member calls it in time.
    *
    * <p>{@code start} refuses to import unless this node is the only one in {@code synod.members},
    * and keeps its log on disk. It also refuses if members of an existing cluster call this node.

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,22 +39,25 @@ class MovingInTest {
     }
   }
 
-  private Running start(String name, String... keys) throws IOException {
-    List<String> lines = new ArrayList<>(List.of(keys));
+  private Running start(String name, String key, Map<String, String> environment)
+      throws IOException {
+    List<String> lines = new ArrayList<>(List.of(key, "synod.bootstrap = false"));
     lines.addAll(List.of("synod.cluster = folder", "synod.node = " + name));
     lines.add("synod.data = " + name);
     Files.write(directory.resolve(name + ".properties"), lines);
-    Process process = new ProcessBuilder(
+    ProcessBuilder builder = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
         MovingIn.class.getName(), name + ".properties", "old")
-        .directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        .directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().putAll(environment);
+    Process process = builder.start();
     processes.add(process);
     return new Running(process, process.inputReader(StandardCharsets.UTF_8));
   }
 
   private Running startEmpty(String name, String address) throws IOException {
-    return start(name, "synod.listen = " + address, "synod.bootstrap = false");
+    return start(name, "synod.listen = " + address, Map.of());
   }
 
   @AfterEach
@@ -83,7 +87,7 @@ class MovingInTest {
     Files.createDirectories(directory.resolve("old/notes/2026"));
     Files.writeString(directory.resolve("old/notes/2026/may.txt"), "old\n");
     List<String> at = freeAddresses();
-    Running n1 = start("n1", "synod.members = n1@" + at.get(0));
+    Running n1 = start("n1", "synod.members = n1@" + at.get(0), Map.of("SYNOD_BOOTSTRAP", "true"));
     Running n2 = startEmpty("n2", at.get(1));
     final Running n3 = startEmpty("n3", at.get(2));
     n2.await("leader: none"::equals);
@@ -98,7 +102,7 @@ class MovingInTest {
     assertThat(n3.ask("append alice 1 notes/2026/may.txt new")).as("a retry").isEqualTo("8");
     assertThat(n3.ask("append alice 2 notes/2026/may.txt newer")).isEqualTo("14");
     Files.delete(directory.resolve("old/notes/2026/may.txt"));
-    Running again = start("n1", "synod.members = n1@" + at.get(0));
+    Running again = start("n1", "synod.members = n1@" + at.get(0), Map.of());
     assertThat(List.of(again.ask("read notes/2026/may.txt"), n2.ask("read notes/2026/may.txt")))
         .containsOnly("[old, new, newer]");
   }

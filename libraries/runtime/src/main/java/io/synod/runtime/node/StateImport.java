@@ -15,10 +15,12 @@ import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.backup.NewStore;
 import io.synod.runtime.node.io.HiddenMethods;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.runtime.store.ImportDirectory;
 import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -39,22 +41,28 @@ final class StateImport {
   private StateImport() {}
 
   /**
-   * Writes the store if this node would bootstrap a cluster now, and otherwise does nothing.
-   * Blocks. If it throws, it leaves nothing. Returns what the node starts with.
+   * Writes the store if this node would bootstrap a cluster now, or was killed while it did, and
+   * otherwise does nothing. Blocks. If it throws, it leaves nothing. Returns what the node starts
+   * with.
    */
   static LogNode.Composer runIfDue(NodeAssembly assembly, Callable<? extends StateMachine> filled)
       throws InvalidConfigurationException, StorageException, TransportException {
     NodeConfig config = assembly.config();
-    if (!config.get(ChangeSettings.BOOTSTRAP) || config.get(ReplicationSettings.NEW_INCARNATION)
-        || config.initialConfiguration().member(config.node()).isEmpty()) {
+    ImportDirectory directory = new ImportDirectory(new OsDisk(), config.data());
+    boolean wasKilled = directory.recover();
+    if (!mayFound(config, wasKilled)) {
+      if (wasKilled) {
+        directory.discard();
+      }
       return assembly::compose;
-    } else if (BackupRestorer.keepsLog(config) && NewDirectory.isInUse(config.data())) {
+    } else if (!wasKilled && BackupRestorer.keepsLog(config)
+        && NewDirectory.isInUse(config.data())) {
       LOG.info("[{}] imports no state, because {} is not empty", config.node(), config.data());
       return new Skipped(assembly);
     }
     BackupRestorer.requireFounder(config, List.of());
     try {
-      NewDirectory.fill(new OsDisk(), config.data(), unfinished -> {
+      directory.fill(unfinished -> {
         NodeAssembly inside = assembly.with(NewStore.at(config, unfinished));
         refuseIfCalled(inside);
         LOG.info("[{}] imports the first state of the cluster", config.node());
@@ -65,6 +73,18 @@ final class StateImport {
       throw e.why();
     }
     return assembly::compose;
+  }
+
+  /**
+   * The permission to bootstrap is given for one start. It lasts until that import is complete:
+   * a lost disk would not have its remains.
+   */
+  private static boolean mayFound(NodeConfig config, boolean wasKilled) {
+    List<NodeId> founders = config.initialConfiguration().ids();
+    return !config.get(ReplicationSettings.NEW_INCARNATION) && (config.get(ChangeSettings.BOOTSTRAP)
+        ? founders.contains(config.node())
+        : wasKilled && !config.get(RuntimeSettings.MEMBERS).isEmpty()
+            && founders.equals(List.of(config.node())));
   }
 
   /** A start that has bootstrapped nothing leaves a store, too. */

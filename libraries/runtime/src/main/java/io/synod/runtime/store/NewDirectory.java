@@ -14,7 +14,7 @@ import java.util.List;
  * empty one, which may be the root of a volume. All methods block.
  */
 public final class NewDirectory {
-  private static final String INSIDE = "synod-unfinished";
+  static final String INSIDE = "synod-unfinished";
 
   private NewDirectory() {}
 
@@ -81,7 +81,7 @@ public final class NewDirectory {
     disk.forceDirectory(directory);
   }
 
-  private static void refuseOtherEntries(Path directory, List<Path> own) throws IOException {
+  static void refuseOtherEntries(Path directory, List<Path> own) throws IOException {
     if (!Files.isDirectory(directory) || !FileTrees.list(directory).equals(own)) {
       throw new StorageException(directory + " exists and is not an empty directory: the new store"
           + " needs a directory of its own");
