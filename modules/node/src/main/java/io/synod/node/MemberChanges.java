@@ -177,14 +177,26 @@ public final class MemberChanges {
     return coordinator;
   }
 
-  /** For a plan: passes what the goal, the replicas and the master have against a change. */
+  /** For a plan: passes what other changes, the goal, the replicas and the master object. */
   public void objections(Configuration wanted, Consumer<List<String>> then) {
     List<NodeId> newcomers = wanted.ids().stream()
         .filter(id -> wanted.mayLead(id) && !members.active().mayLead(id)).toList();
     inspection.check(members.active(), wanted, ofMembers -> coordinator.inspection().check(wanted,
-        ofMaster -> then.accept(Stream.of(goal.objection(wanted).stream(),
+        ofMaster -> then.accept(Stream.of(unfinished(wanted).stream(),
+            goal.objection(wanted).stream(),
             comparison.objection(wanted, newcomers).stream(), ofMembers.stream(), ofMaster.stream())
             .flatMap(each -> each).toList())));
+  }
+
+  /** Only the leader knows whether a change may replace an era that is not active. */
+  private Optional<String> unfinished(Configuration wanted) {
+    if (members.leaderInOffice().equals(Optional.of(context.self()))) {
+      return coordinator.objection(wanted);
+    }
+    MembershipStatus status = status();
+    return status.change().or(() -> status.pending().map(any -> "era " + status.latestDecided()
+            + " is not active yet; a plan at the leader says whether this change may replace it"))
+        .map(what -> "another change is not finished: " + what);
   }
 
   /** Accepts changes at any node. */

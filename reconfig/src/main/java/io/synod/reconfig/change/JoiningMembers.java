@@ -247,4 +247,15 @@ final class JoiningMembers {
     return tracker.store(member.id())
         .orElse(takesPresent(member) ? Incarnation.FIRST_STORE : member.incarnation());
   }
+
+  /**
+   * Whether {@code decided} differs from {@code before} for each member that should get another
+   * store or address.
+   */
+  static boolean namesPresentStores(
+      Optional<Configuration> before, Configuration decided, Configuration wanted) {
+    return before.isEmpty() || wanted.members().stream()
+        .filter(m -> m.incarnation().equals(Incarnation.PRESENT))
+        .noneMatch(m -> decided.member(m.id()).equals(before.get().member(m.id())));
+  }
 }

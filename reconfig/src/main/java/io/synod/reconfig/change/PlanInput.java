@@ -1,6 +1,7 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.peers.fitness.Fitness;
@@ -26,6 +27,11 @@ public record PlanInput(
     MembershipStatus status, Map<NodeId, MemberFacts> members, Optional<NodeId> leader,
     InstanceId decided, InstanceId retained, InstanceId snapshot, long snapshotBytes, long logBytes,
     int logFormat) {
+  /** The configuration that a change replaces: that of the last decided era. */
+  public Configuration replaced() {
+    return status.pending().orElse(status.configuration());
+  }
+
   /** Empty for a node that is neither a member nor a candidate. */
   public Optional<MemberFacts> member(NodeId id) {
     return Optional.ofNullable(members.get(id));

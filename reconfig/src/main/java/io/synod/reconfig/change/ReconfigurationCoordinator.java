@@ -259,16 +259,31 @@ public final class ReconfigurationCoordinator {
   private Optional<ChangeOutcome> refusal(Era expected, Configuration wanted) {
     Era latest = configurations.current();
     if (running != null) {
-      return Optional.of(busy(ANOTHER + running.doing
-          + (running.stage instanceof Preparing ? "; 'members cancel' cancels it" : "")));
+      return unfinished(wanted).map(ChangeText::busy);
     } else if (isDecided(expected, wanted)) {
       return Optional.empty();
     } else if (!expected.equals(latest)) {
       return Optional.of(busy("the last era is " + latest + ", not " + expected));
     }
-    return validationError(wanted).map(ChangeText::refused).or(() -> mayFollow(wanted)
-        ? Optional.empty() : Optional.of(busy(ANOTHER + "era " + latest + " is not active yet;"
-            + " start its acceptors, or change to those that have its log")));
+    return validationError(wanted).map(ChangeText::refused)
+        .or(() -> unfinished(wanted).map(ChangeText::busy));
+  }
+
+  /** For a plan at the leader: the earlier change for which a request would be refused now. */
+  public Optional<String> objection(Configuration wanted) {
+    return validationError(wanted).isPresent()
+        || mustWaitForAutomaticChange(configurations.current(), wanted)
+        ? Optional.empty() : unfinished(wanted);
+  }
+
+  private Optional<String> unfinished(Configuration wanted) {
+    if (running != null) {
+      return Optional.of(ANOTHER + running.doing
+          + (running.stage instanceof Preparing ? "; 'members cancel' cancels it" : ""));
+    }
+    return mayFollow(wanted) ? Optional.empty()
+        : Optional.of(ANOTHER + "era " + configurations.current() + " is not active yet; start its"
+            + " acceptors, or change to those that have its log");
   }
 
   /** Also if automation has suspended or restored members since. */
@@ -279,18 +294,7 @@ public final class ReconfigurationCoordinator {
         && Suspension.lifted(made.get()).sameMembers(Suspension.lifted(wanted))
         && Suspension.lifted(configurations.configuration(configurations.current()))
             .sameMembers(Suspension.lifted(wanted))
-        && namesPresentStores(configurations.known(expected), made.get(), wanted);
-  }
-
-  /**
-   * Whether {@code decided} differs from {@code before} for each member that should get another
-   * store or address.
-   */
-  private static boolean namesPresentStores(
-      Optional<Configuration> before, Configuration decided, Configuration wanted) {
-    return before.isEmpty() || wanted.members().stream()
-        .filter(m -> m.incarnation().equals(Incarnation.PRESENT))
-        .noneMatch(m -> decided.member(m.id()).equals(before.get().member(m.id())));
+        && JoiningMembers.namesPresentStores(configurations.known(expected), made.get(), wanted);
   }
 
   private Optional<String> validationError(Configuration wanted) {

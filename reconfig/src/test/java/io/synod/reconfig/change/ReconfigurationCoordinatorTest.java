@@ -154,10 +154,10 @@ class ReconfigurationCoordinatorTest {
   void aChangeIsRefusedWhileTheLastEraIsNotActive() {
     configurations.decided(new Reconfigure(Era.ZERO, WANTED).encode());
     reconfiguration.change(ONE, THREE, outcomes::add);
-    assertThat(outcomes)
-        .containsExactly(new ChangeOutcome.Refused(
-            "another change is not finished: era 1 is not active yet; start its acceptors, or"
-                + " change to those that have its log", BUSY));
+    String planned = reconfiguration.objection(THREE).orElseThrow();
+    assertThat(outcomes).containsExactly(new ChangeOutcome.Refused(planned, BUSY));
+    assertThat(planned).isEqualTo("another change is not finished: era 1 is not active yet; start"
+        + " its acceptors, or change to those that have its log");
   }
 
   @Test

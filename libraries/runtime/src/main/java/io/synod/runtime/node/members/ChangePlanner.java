@@ -52,10 +52,8 @@ final class ChangePlanner {
   /** The plan for a change to that configuration. */
   ChangePlan plan(Configuration after) {
     MembershipStatus status = facts.status();
-    Configuration before = status.configuration();
-    status.pending().ifPresent(p -> refusals.add(
-        "another change is not finished: era " + status.latestDecided() + " is not active yet"));
-    status.change().ifPresent(c -> refusals.add("another change is not finished: " + c));
+    Configuration active = status.configuration();
+    Configuration before = facts.replaced();
     TreeSet<NodeId> joining = joining(before, after);
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.refused(member).ifPresent(refusals::add));
@@ -72,7 +70,7 @@ final class ChangePlanner {
     if (refusals.isEmpty()) {
       verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
     }
-    FaultTolerance now = faultTolerance(rules.tolerance(before), before, Set.of(), facts.leader());
+    FaultTolerance now = faultTolerance(rules.tolerance(active), active, Set.of(), facts.leader());
     FaultTolerance then = verdict.tolerance().filter(any -> verdict.refusals().isEmpty())
         .map(tolerance -> faultTolerance(tolerance, after, joining, Optional.empty()))
         .orElseGet(() -> new FaultTolerance(after, -1, List.of(), List.of()));

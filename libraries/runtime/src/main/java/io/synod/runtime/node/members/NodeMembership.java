@@ -84,7 +84,7 @@ public final class NodeMembership implements Membership {
       return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
     }
     return facts().thenCompose(f -> plan(
-        completed(change, applied(change, f.status().configuration()), f.logFormat()),
+        completed(change, applied(change, f.replaced()), f.logFormat()),
         f, List.of()));
   }
 
@@ -136,7 +136,7 @@ public final class NodeMembership implements Membership {
   }
 
   private CompletionStage<ChangePlan> plan(VariantChange change, PlanInput facts) {
-    Configuration before = facts.status().configuration();
+    Configuration before = facts.replaced();
     Configuration after =
         RequestedQuorums.completed(change.applyTo(before), services.config, facts.logFormat());
     return plan(after, facts, change.warnings(before, after));
