@@ -35,6 +35,14 @@ public final class QuorumTraits {
     return system.acceptors().stream().map(Collections::singleton).allMatch(system::isReadQuorum);
   }
 
+  /** Whether the read and write quorums are the majorities, whatever the plugin is called. */
+  public static boolean areMajorities(QuorumSystem system) {
+    return new QuorumShape(system).sets().allMatch(some -> {
+      boolean isMajority = 2 * some.size() > system.acceptors().size();
+      return system.isReadQuorum(some) == isMajority && system.isWriteQuorum(some) == isMajority;
+    });
+  }
+
   /** Whether the quorums with that text are made for auxiliaries, before any roles are chosen. */
   public static boolean expectsAuxiliaries(
       Function<Configuration, QuorumSystem> quorums, String spec) {

@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.reconfig.ChangeSettings;
+import io.synod.reconfig.change.ChangePlanner;
 import io.synod.runtime.config.check.CommandLimit;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.TreeSet;
  * node's own configuration allows. Any client can request a change of members that names others,
  * but that does not make the node open them. Immutable.
  */
-public final class PassiveMembers {
+public final class PassiveMembers implements ChangePlanner.Places {
   private final Map<String, Plugin> schemes;
   private final CommandLimit limit;
   private final Settings settings;
@@ -37,6 +38,7 @@ public final class PassiveMembers {
   }
 
   /** The reason why this node may not open a member, with its id; empty if it may. */
+  @Override
   public Optional<String> refused(Member member) {
     return validationError(member, schemes, settings)
         .or(() -> limit.validationError(member, settings)).or(() -> {
@@ -54,7 +56,7 @@ public final class PassiveMembers {
     return limit.unusedBytes(member, settings);
   }
 
-  /** Whether that member is a witness with which a restarted node could continue. */
+  @Override
   public boolean confirmsRestart(Member member) {
     return member.role() == Role.AUXILIARY && settings.get(ChangeSettings.WITNESS_CONFIRMS_RESTART)
         && schemes.get(member.acceptor().getScheme()) instanceof Plugins.Passive plugin

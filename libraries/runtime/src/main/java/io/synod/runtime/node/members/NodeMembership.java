@@ -21,6 +21,7 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.ChangeSettings;
+import io.synod.reconfig.change.ChangePlanner;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.ConfigurationRules;

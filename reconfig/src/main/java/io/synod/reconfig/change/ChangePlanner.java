@@ -1,4 +1,4 @@
-package io.synod.runtime.node.members;
+package io.synod.reconfig.change;
 
 import io.synod.api.membership.ChangePlan;
 import io.synod.api.membership.ChangePlan.FaultTolerance;
@@ -10,18 +10,14 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.Settings;
 import io.synod.peers.fitness.Fitness;
 import io.synod.peers.fitness.ServingReplicas;
-import io.synod.quorum.MajorityPlugin;
-import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Failover;
 import io.synod.reconfig.rules.QuorumShift;
 import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.reconfig.rules.Tolerance;
 import io.synod.reconfig.rules.Verdict;
-import io.synod.runtime.config.PassiveMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,28 +25,38 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Computes what a change of members would do, without doing it. May be used on any thread. */
-final class ChangePlanner {
+public final class ChangePlanner {
   private final ConfigurationRules rules;
-  private final PassiveMembers places;
+  private final Places places;
   private final PlanInput facts;
   private final List<String> refusals = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  ChangePlanner(ConfigurationRules rules, PassiveMembers places, PlanInput facts) {
+  /** What the node that plans knows about passive acceptors. */
+  public interface Places {
+    /** Why it may not open that member; empty if it may. */
+    Optional<String> refused(Member member);
+
+    /** Whether that member is a witness with which a restarted node could continue. */
+    boolean confirmsRestart(Member member);
+  }
+
+  /** For one plan. */
+  public ChangePlanner(ConfigurationRules rules, Places places, PlanInput facts) {
     this.rules = rules;
     this.places = places;
     this.facts = facts;
   }
 
   /** Adds reasons for a refusal, and warnings, that the facts do not show. */
-  ChangePlanner also(List<String> moreRefusals, List<String> moreWarnings) {
+  public ChangePlanner also(List<String> moreRefusals, List<String> moreWarnings) {
     refusals.addAll(moreRefusals);
     warnings.addAll(moreWarnings);
     return this;
   }
 
   /** The plan for a change to that configuration. */
-  ChangePlan plan(Configuration after) {
+  public ChangePlan plan(Configuration after) {
     MembershipStatus status = facts.status();
     Configuration active = status.configuration();
     Configuration before = facts.replaced();
@@ -70,7 +76,8 @@ final class ChangePlanner {
     if (refusals.isEmpty()) {
       verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
     }
-    FaultTolerance now = faultTolerance(rules.tolerance(active), active, Set.of(), facts.leader());
+    FaultTolerance now =
+        faultTolerance(rules.tolerance(active), active, new TreeSet<>(), facts.leader());
     FaultTolerance then = verdict.tolerance().filter(any -> verdict.refusals().isEmpty())
         .map(tolerance -> faultTolerance(tolerance, after, joining, Optional.empty()))
         .orElseGet(() -> new FaultTolerance(after, -1, List.of(), List.of()));
@@ -136,12 +143,14 @@ final class ChangePlanner {
   }
 
   private void compare(FaultTolerance now, FaultTolerance then, Configuration after) {
-    List<NodeId> away = now.silent().stream().filter(id -> !votesForChange(id, Set.of())).toList();
+    List<NodeId> away =
+        now.silent().stream().filter(id -> !votesForChange(id, new TreeSet<>())).toList();
+    Set<NodeId> failed = new TreeSet<>(away);
     Tolerance present = rules.tolerance(now.configuration());
-    if (facts.leader().filter(id -> present.dependsOn(id, Set.copyOf(away))).isPresent()) {
+    if (facts.leader().filter(id -> present.dependsOn(id, failed)).isPresent()) {
       warnings.add("the leader " + facts.leader().get() + " must not stop before the change is"
           + " active: no new leader could be elected without " + away);
-    } else if (!present.survives(Set.copyOf(away)) && !present.decidesWithout(Set.copyOf(away))) {
+    } else if (!present.survives(failed) && !present.decidesWithout(failed)) {
       refusals.add("the service has stopped: " + away
           + " do not answer or have no vote, and the other acceptors are not a quorum");
     }
@@ -172,8 +181,7 @@ final class ChangePlanner {
 
   private boolean hasEvenMajorities(Configuration after) {
     return after.acceptors().size() % 2 == 0 && rules.failover(after) == Failover.NONE
-        && QuorumTraits.fingerprint(rules.quorums().apply(after))
-            == QuorumTraits.fingerprint(new MajorityPlugin().create(after, Settings.DEFAULTS));
+        && QuorumTraits.areMajorities(rules.quorums().apply(after));
   }
 
   private List<ChangePlan.SnapshotTransfer> copies(Configuration after, Set<NodeId> joining) {
