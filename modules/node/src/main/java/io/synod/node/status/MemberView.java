@@ -292,7 +292,8 @@ public final class MemberView implements MemberFacts.Source {
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
   public MembershipStatus status(Optional<String> change, Set<NodeId> concerned) {
     KnownConfigurations known = configurations.eras();
-    Era decided = known.latestDecided();
+    // An auxiliary hears of active eras, but has no log that decides them.
+    Era decided = Era.max(known.latestDecided(), known.active());
     Optional<Configuration> pending = decided.compareTo(known.active()) > 0
         ? configurations.known(decided) : Optional.empty();
     TreeSet<NodeId> ids = new TreeSet<>(active().ids());
