@@ -127,6 +127,9 @@ public final class MemberChanges {
         peers.notices().onAskedBy(from);
       }
     } else if (message instanceof ReconfigMessage.RequestReconfiguration m) {
+      if (m.expected().compareTo(coordinator.eras().active()) < 0) {
+        peers.eras().ask(from); // an auxiliary may have missed the era, and could not build on it
+      }
       server.onRequest(from, m);
     } else if (message instanceof ReconfigMessage.ReconfigurationProgress m) {
       client.onProgress(from, m);
