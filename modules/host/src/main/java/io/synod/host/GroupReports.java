@@ -2,6 +2,7 @@ package io.synod.host;
 
 import io.synod.api.host.GroupStatus;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.node.Health;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** What the hosts have said about their replicas, and what follows for each group. */
 final class GroupReports {
@@ -92,12 +94,16 @@ final class GroupReports {
         || dependsOnLeader(group, heard);
   }
 
-  /** Whether a copy leads and goes on, although too few work to elect another one. */
+  /**
+   * Whether a copy leads and goes on, although too few work to elect another one. Beside
+   * auxiliaries only the leader knows which copies it has suspended, so its word counts.
+   */
   private boolean dependsOnLeader(GroupEntry group, Function<Copy, ReplicaReport> report) {
+    Predicate<Copy> works = copy -> report.apply(copy).health().isReady();
     return group.layout().all().stream()
         .filter(copy -> report.apply(copy).state() == ReplicaReport.State.LEADING)
-        .anyMatch(leader ->
-            judge.dependsOn(group, leader, copy -> report.apply(copy).health().isReady()));
+        .anyMatch(leader -> group.shape().roles().contains(Role.AUXILIARY) ? works.test(leader)
+            : judge.dependsOn(group, leader, works));
   }
 
   private Optional<ReplicaReport> relayed(Copy copy) {
