@@ -28,7 +28,7 @@ public enum Aspect {
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",
           "GoalChoosesFit", "GoalReplacesUnfit", "LaggingLeaderLeaves", "OverloadIsRefused",
           "LeadersWorkEnds", "LastReplicaIsKept", "SlowMachineCostsNothing",
-          "SlowMachineIsReported", "OwnJournalIsApplied",
+          "SlowMachineIsReported", "OwnJournalIsApplied", "PlanAgrees", "ServingHasQuorum",
           "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
           "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;

@@ -161,7 +161,7 @@ public enum FaultKind {
   SMALL_LIMITS,
   /** A host stays up, but is short of space, has a bad disk, is behind, or has lost one link. */
   SICK_HOST,
-  /** As many members fail as the status says that the cluster tolerates. */
+  /** The operator believes the status, {@code may-stop} and plans, also while faults last. */
   TRUSTED_STATUS,
   /** The operator restarts each member as soon as the one before is ready. */
   ROLLING_RESTART,

@@ -2,10 +2,14 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.testkit.simulator.host.HostOptions;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator's procedures work, and the mistakes do no harm, in each family of variants. */
@@ -48,6 +52,30 @@ class OperatorTest {
   void anImportedStateReachesNodesWithoutAList(String variant) {
     run(of(variant), "imported-state,joiners-without-list");
     run(of(variant).stateOnDisk(true), "imported-state,joiners-without-list");
+  }
+
+  /** An auxiliary has no log, so it is the first to build on an old era. */
+  @Test
+  void plansAndChangesAreRightAtAuxiliaries() {
+    LongStream.rangeClosed(1, 3)
+        .forEach(seed -> run(of("cheap-paxos").nodes(5).seed(seed), "trusted-status"));
+  }
+
+  @Test
+  void aLeaderWithOnlyAWriteQuorumSaysThatItServes() {
+    Variants variants = new Variants();
+    Variant grid = variants.with(variants.named("multi-paxos"), "synod.quorum", "grid:rows=2");
+    LongStream.rangeClosed(2, 4)
+        .forEach(seed -> run(Simulation.of(grid).nodes(4).seed(seed), "trusted-status"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, 4", "cheap-paxos, 1"})
+  void aGroupThatServesWithItsLeaderAloneIsAvailable(String variant, long seed) {
+    HostOptions hosts = new HostOptions(4, 2, List.of(new Variants().named(variant)),
+        Alteration.NONE, Optional.empty(), Optional.empty());
+    assertThat(HostSimulations.of(hosts).seed(seed).seconds(1)
+        .faults(FaultKind.parse("trusted-status")).run().violations()).isEmpty();
   }
 
   @Test

@@ -120,6 +120,11 @@ public final class PossibleConfigurations implements Observer {
         proposed.stream().filter(each -> isRequested(next, each))).toList();
   }
 
+  /** The highest era that the log or the master has decided. */
+  public Era lastDecided() {
+    return decided.lastKey();
+  }
+
   /** The highest era that a node has recorded as active. */
   public Era activeEra() {
     return active;

@@ -40,9 +40,41 @@ record HostConsole(HostWorld world, Patience time) {
   }
 
   boolean showsHealthy(SimulatedHost host, SimulatedGroup group) {
+    return status(host, group).filter(now -> now.health() == GroupStatus.Health.HEALTHY)
+        .isPresent();
+  }
+
+  /** Whether that host says that the group serves, perhaps with fewer replicas than it should. */
+  private boolean showsAvailable(SimulatedHost host, SimulatedGroup group) {
+    return status(host, group).filter(now -> now.health() != GroupStatus.Health.UNAVAILABLE)
+        .isPresent();
+  }
+
+  Optional<GroupStatus> status(SimulatedHost host, SimulatedGroup group) {
     return overview(host).stream().flatMap(view -> view.groups().stream())
-        .anyMatch(status -> status.info().id().equals(group.id())
-            && status.health() == GroupStatus.Health.HEALTHY);
+        .filter(status -> status.info().id().equals(group.id())).findFirst();
+  }
+
+  /** While faults are steady, a group serves if and only if that host says so. */
+  void requireTrueStatus(SimulatedHost asked, SimulatedGroup group) {
+    requireService(group, "ReadyServes", asked.id() + " shows a group as available",
+        () -> showsAvailable(asked, group));
+    time.require("ServingHasQuorum", "the group " + group.id() + " applies commands",
+        () -> status(asked, group).filter(now -> now.health() == GroupStatus.Health.UNAVAILABLE
+            || now.tolerates().orElse(0) < 0).isEmpty() || !applies(group, EventSimulator.SECOND),
+        () -> asked.id() + " still shows " + status(asked, group));
+  }
+
+  private boolean applies(SimulatedGroup group, long nanos) {
+    Workload clients = group.workload().orElseThrow();
+    long before = clients.acknowledged();
+    submit(group);
+    return time.await(nanos, () -> clients.acknowledged() > before);
+  }
+
+  private static void submit(SimulatedGroup group) {
+    IntStream.range(0, group.entry().orElseThrow().founding().roles().size())
+        .forEach(group.workload().orElseThrow()::submitThrough);
   }
 
   /** The groups with clients. */
@@ -56,8 +88,7 @@ record HostConsole(HostWorld world, Patience time) {
     Workload clients = group.workload().orElseThrow();
     long before = clients.acknowledged();
     time.require(property, fact, () -> {
-      IntStream.range(0, group.entry().orElseThrow().founding().roles().size())
-          .forEach(clients::submitThrough);
+      submit(group);
       return time.await(ANSWERED, () -> clients.acknowledged() > before) || !still.getAsBoolean();
     }, () -> "the group " + group.id() + " applies no command; it runs " + group.variant().name());
   }

@@ -6,6 +6,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.host.Request;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Shape;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.VariantTraits;
@@ -34,7 +35,8 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
         phase(FaultKind.EMPTIED_FOUNDER, this::emptyFounder),
         phase(FaultKind.EMPTIED_FOUNDER, this::losePowerWhileFounding),
         phase(FaultKind.ROLLING_RESTART, random -> inTurn(random, host -> {})),
-        phase(FaultKind.REPLACED_DISKS, this::replaceDisks));
+        phase(FaultKind.REPLACED_DISKS, this::replaceDisks),
+        phase(FaultKind.TRUSTED_STATUS, this::trustPlans));
   }
 
   private Phase phase(FaultKind kind, Consumer<SeededRandom> steps) {
@@ -57,7 +59,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
 
   /**
    * The operator stops each host of which the overview says that it may stop, and all groups must
-   * serve. Then any number of hosts fail. A group that is still called healthy must serve.
+   * serve. Then any number of hosts fail. The status of each group must be true.
    */
   private void trustStatus(SeededRandom random) {
     List<SimulatedHost> hosts = random.shuffled(world.hosts);
@@ -71,8 +73,48 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     }
     hosts.subList(1, 2 + random.nextInt(hosts.size() - 1)).stream().filter(SimulatedHost::up)
         .forEach(faults::keepDown);
-    console().groups().forEach(group -> console().requireService(group, "ReadyServes",
-        asked.id() + " shows a group as healthy", () -> console().showsHealthy(asked, group)));
+    time().pass(MEETING);
+    console().groups().forEach(group -> console().requireTrueStatus(asked, group));
+  }
+
+  /**
+   * A group moves, and may get quorums with which its leader outlasts a read quorum. Then its hosts
+   * fail, one more than the status says that it tolerates.
+   */
+  private void trustPlans(SeededRandom random) {
+    GroupChanges changes = new GroupChanges(world, console());
+    random.shuffled(console().groups()).stream().findFirst().ifPresent(group -> {
+      Shape usual = group.entry().orElseThrow().shape();
+      changes.move(group, random);
+      Optional<Shape> other = changes.withSmallWrites(group).filter(any -> random.nextBoolean());
+      other.ifPresent(shape -> changes.reshape(group, shape, random));
+      failHostsOf(group, random);
+      faults.heal();
+      if (other.isPresent()) {
+        world.hosts.forEach(host -> console().awaitReady(host, "all hosts run again"));
+        changes.reshape(group, usual, random);
+      }
+    });
+  }
+
+  private void failHostsOf(SimulatedGroup group, SeededRandom random) {
+    SimulatedHost asked = random.shuffled(world.hosts).get(0);
+    for (NodeId name : random.shuffled(group.entry().orElseThrow().layout().hosts())) {
+      if (!name.equals(asked.name())) {
+        boolean tolerated = console().status(asked, group)
+            .filter(status -> status.tolerates().orElse(0) > 0).isPresent();
+        faults.keepDown(world.host(name));
+        time().pass(MEETING);
+        if (tolerated) {
+          requireService(List.of(group), "ToleratesWhatItSays",
+              asked.id() + " has said that a group tolerates a failure, and " + name + " is down");
+        }
+        console().requireTrueStatus(asked, group);
+        if (!tolerated) {
+          return;
+        }
+      }
+    }
   }
 
   /** Takes the next host as soon as the last one says that it is ready. */

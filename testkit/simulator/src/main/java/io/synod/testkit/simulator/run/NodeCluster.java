@@ -142,7 +142,7 @@ public final class NodeCluster implements Subject {
     DiskFaults disks = new DiskFaults(counts);
     this.network = build(ClusterBuilder.ids(size), initial, disks);
     this.reconfigurer =
-        new Reconfigurer(simulator, variant, nodes, initial, options.changesVariant());
+        new Reconfigurer(simulator, variant, nodes, eras, findings, options.changesVariant());
     this.faults = scheduler(choice, disks, budget(initial, size));
     Set<FaultKind> on = faults.on();
     this.workload = new Workload(simulator, observer, nodes, application, new Workload.Load(

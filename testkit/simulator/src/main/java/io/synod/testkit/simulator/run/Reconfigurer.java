@@ -6,12 +6,14 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
+import io.synod.api.model.Era;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.quorum.ToleratedFailures;
-import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.testkit.oracle.history.PossibleConfigurations;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
  * Changes members, quorums, mode and authority repeatedly, as drawn from the seed, to any size that
  * tolerates a failure, also during faults.
  */
-final class Reconfigurer implements ReconfigurationClient.Listener {
+final class Reconfigurer {
   private static final long PACE = 3 * EventSimulator.SECOND;
   private static final String ALL = "all";
   private static final int FEWEST_DISKS = 3;
@@ -50,12 +52,14 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   private final Variant variant;
   private final List<SimulatedNode> nodes;
   private final Configuration initial;
+  private final PossibleConfigurations eras;
+  private final ViolationReporter reporter;
   private boolean stopped;
   private long changes;
 
   Reconfigurer(
       EventSimulator simulator, Variant variant, List<SimulatedNode> nodes,
-      Configuration initial, boolean changesVariant) {
+      PossibleConfigurations eras, ViolationReporter reporter, boolean changesVariant) {
     this.authorities = simulator.stream("authorities");
     this.changesVariant = changesVariant;
     this.simulator = simulator;
@@ -67,7 +71,9 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     this.changesModes = modes.nextBoolean();
     this.variant = variant;
     this.nodes = nodes;
-    this.initial = initial;
+    this.initial = eras.of(Era.ZERO);
+    this.eras = eras;
+    this.reporter = reporter;
   }
 
   void start() {
@@ -130,8 +136,8 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     UnaryOperator<Configuration> wanted = changesVariant ? withAuthority(drawn) : drawn::applyTo;
     if (!up.isEmpty()) {
       SimulatedNode asked = up.get(random.nextInt(up.size()));
-      asked.event(
-          () -> asked.process().membership().change(Optional.empty(), drawn.text(), wanted, this));
+      new NamedChange(drawn.text(), wanted, eras, reporter)
+          .ask(asked, Optional.empty(), this::done);
     }
   }
 
@@ -160,11 +166,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     };
   }
 
-  @Override
-  public void doing(String what) {}
-
-  @Override
-  public void done(ChangeOutcome outcome) {
+  private void done(ChangeOutcome outcome) {
     if (outcome instanceof ChangeOutcome.Active) {
       changes++;
     }

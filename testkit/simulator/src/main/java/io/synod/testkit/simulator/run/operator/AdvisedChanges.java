@@ -37,9 +37,7 @@ record AdvisedChanges(Site site) {
   }
 
   private Optional<Seat> addLearner() {
-    return site.run().nodes().stream()
-        .filter(node -> node.up() && site.run().faults().hasSoundStore(node)
-            && site.console().active().member(node.id()).isEmpty())
+    return site.spares().stream()
         .map(node -> Seat.of(node.id(), Addresses.of(node.id()))).findFirst()
         .filter(seat -> ask(new Change.Add(seat.as(Role.LEARNER))) instanceof ChangeOutcome.Active);
   }

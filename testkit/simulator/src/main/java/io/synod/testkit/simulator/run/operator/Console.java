@@ -112,18 +112,24 @@ final class Console {
 
   /** Asks that node for the change, and cancels it if it has not ended after that time. */
   ChangeOutcome change(SimulatedNode at, Change change, long nanos) {
-    List<ChangeOutcome> outcome = new ArrayList<>();
-    int start = at.starts();
-    at.event(() -> at.process().membership().change(Optional.empty(), change,
-        new ReconfigurationClient.Listener() {
+    return outcome(at, change, nanos, then -> at.event(() -> at.process().membership()
+        .change(Optional.empty(), change, new ReconfigurationClient.Listener() {
           @Override
           public void doing(String what) {}
 
           @Override
           public void done(ChangeOutcome result) {
-            outcome.add(result);
+            then.accept(result);
           }
-        }));
+        })));
+  }
+
+  /** The same with another way to ask. */
+  ChangeOutcome outcome(
+      SimulatedNode at, Change change, long nanos, Consumer<Consumer<ChangeOutcome>> ask) {
+    List<ChangeOutcome> outcome = new ArrayList<>();
+    int start = at.starts();
+    ask.accept(outcome::add);
     BooleanSupplier ended = () -> !outcome.isEmpty() || !at.up() || at.starts() != start;
     if (!time.await(nanos, ended)) {
       at.event(() -> at.process().membership().cancel(List.of(), cancelled -> {}));
@@ -163,9 +169,34 @@ final class Console {
     });
   }
 
+  /** While faults are steady, the ready ones serve, and those that serve miss no quorum. */
+  void requireTrueStatus(List<SimulatedNode> members) {
+    List<SimulatedNode> replicas = replicas().stream().filter(members::contains).toList();
+    requireReadyOnesServe(replicas);
+    for (SimulatedNode node : replicas) {
+      if (!time.await(NOTICES,
+          () -> lostQuorum(node).isEmpty() || !applies(node, EventSimulator.SECOND))) {
+        throw time.violated("ServingHasQuorum", node.id() + " has answered commands for "
+            + NOTICES / EventSimulator.SECOND + " s", "it says: " + lostQuorum(node).orElse(""));
+      }
+    }
+  }
+
+  private static Optional<String> lostQuorum(SimulatedNode node) {
+    return !node.up() ? Optional.empty()
+        : node.process().problem().filter(text -> text.contains("these acceptors are missing"))
+            .or(() -> node.process().membershipStatus().tolerance()
+                .filter(tolerance -> tolerance.tolerates() < 0)
+                .map(tolerance -> "the service has stopped without " + tolerance.silent()));
+  }
+
   /** Each replica answers a command and a linearizable read, or says that it is not ready. */
   void requireReadyOnesServe() {
-    for (SimulatedNode node : replicas()) {
+    requireReadyOnesServe(replicas());
+  }
+
+  private void requireReadyOnesServe(List<SimulatedNode> replicas) {
+    for (SimulatedNode node : replicas) {
       AtomicBoolean written = new AtomicBoolean();
       AtomicBoolean read = new AtomicBoolean();
       BooleanSupplier isTrue = () -> written.get() && read.get() || !isReady(node);

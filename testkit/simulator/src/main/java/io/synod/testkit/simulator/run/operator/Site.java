@@ -46,7 +46,9 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
         repaired(FaultKind.WRONG_ADDRESS, changes::giveWrongAddress),
         repaired(FaultKind.REFUSED_CHANGE, changes::askForTheImpossible),
         repaired(FaultKind.REFUSED_CHANGE, new AdvisedChanges(this)::giveVote),
-        repaired(FaultKind.MISSING_PLUGIN, changes::forgetPlugin));
+        repaired(FaultKind.MISSING_PLUGIN, changes::forgetPlugin),
+        repaired(FaultKind.TRUSTED_STATUS, new PlannedChanges(this)::run),
+        repaired(FaultKind.TRUSTED_STATUS, new TrustedStatus(this)::whileFaultsLast));
   }
 
   /** Nobody begins such work in a cluster that still needs a repair. */
@@ -77,6 +79,18 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
   /** Whether {@code synod explain} says that the cluster goes on without that member. */
   boolean tolerates(SimulatedNode node) {
     return run.tolerates(console().active(), Set.of(node.id()));
+  }
+
+  /** The running nodes that could become members. */
+  List<SimulatedNode> spares() {
+    return run.nodes().stream().filter(node -> node.up() && run.faults().hasSoundStore(node)
+        && console().active().member(node.id()).isEmpty()).toList();
+  }
+
+  /** Cuts the links between these nodes and all others. */
+  void cutOff(List<SimulatedNode> some) {
+    run.nodes().stream().filter(node -> !some.contains(node))
+        .forEach(node -> some.forEach(one -> run.network().cutBoth(one.index(), node.index())));
   }
 
   Patience time() {

@@ -1,41 +1,58 @@
 package io.synod.testkit.simulator.run.operator;
 
+import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangePlan.FaultTolerance;
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.quorum.MajorityPlugin;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.run.RunParts;
+import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
-/** Takes the status at its word: as many acceptors fail as the leader says that it tolerates. */
+/** Takes the status at its word: of a sound cluster, and while faults last. */
 record TrustedStatus(Site site) {
+  /** Long enough for each node to notice a fault, and for a leader to suspend members. */
+  private static final long STEADY = 8 * EventSimulator.SECOND;
+
+  /** As many acceptors fail as the leader says that it tolerates. */
   void run() {
-    RunParts run = site.run();
-    Console console = site.console();
     site.replaceDamagedStores();
-    console.requireReadyOnesServe();
-    SimulatedNode leader = console.awaitLeader();
-    MembershipStatus status = leader.process().membershipStatus();
+    site.console().requireReadyOnesServe();
+    failTolerated(site.console().awaitLeader(), List.of(),
+        site.run().simulator().stream("trusted status"));
+    site.run().heal();
+  }
+
+  private void failTolerated(SimulatedNode asked, List<NodeId> earlier, SeededRandom random) {
+    MembershipStatus status = asked.process().membershipStatus();
     if (status.pending().isPresent() || status.change().isPresent()) {
       return; // the plan then refuses to say more
     }
-    List<NodeId> failed = victims(status, run.simulator().stream("trusted status"));
-    run.faults().happened(FaultKind.TRUSTED_STATUS);
-    failed.stream().filter(id -> console.named(Set.of(id)).isEmpty())
-        .forEach(id -> run.passives().away(id, true));
-    // Without a disk, a crash would take the votes that the rest of the run needs.
-    console.named(failed).forEach(run.faults().budget().stable() ? run.faults()::keepDown
-        : node -> node.pause(Long.MAX_VALUE / 2));
-    console.requireService(site.manyCommands(), "ToleratesWhatItSays",
-        leader.id() + " has said that " + failed.size() + " may fail, and " + failed + " have");
-    if (run.faults().budget().stable()) {
-      console.requireReadyOnesServe();
+    List<NodeId> failed = victims(status, random);
+    site.run().faults().happened(FaultKind.TRUSTED_STATUS);
+    stop(failed);
+    if (earlier.isEmpty() || !failed.isEmpty()) {
+      site.console().requireService(site.manyCommands(), "ToleratesWhatItSays", asked.id()
+          + " has said that " + failed.size() + " may fail" + without(earlier) + ", and " + failed
+          + " have");
     }
-    run.heal();
+    if (site.run().faults().budget().stable()) {
+      site.console().requireReadyOnesServe();
+    }
+  }
+
+  private static String without(List<NodeId> failed) {
+    return failed.isEmpty() ? "" : " besides " + failed;
   }
 
   private static List<NodeId> victims(MembershipStatus status, SeededRandom random) {
@@ -45,5 +62,85 @@ record TrustedStatus(Site site) {
     return random.shuffled(active.ids()).stream().filter(id -> !silent.contains(id))
         .filter(id -> active.acceptors().contains(id) || active.mayLead(id))
         .limit(Math.max(0, count)).toList();
+  }
+
+  private void stop(List<NodeId> failed) {
+    RunParts run = site.run();
+    failed.stream().filter(id -> site.console().named(Set.of(id)).isEmpty())
+        .forEach(id -> run.passives().away(id, true));
+    // Without a disk, a crash would take the votes that the rest of the run needs.
+    site.console().named(failed).forEach(run.faults().budget().stable() ? run.faults()::keepDown
+        : node -> node.pause(Long.MAX_VALUE / 2));
+  }
+
+  /**
+   * Members stay away, also more than are tolerated. Then the operator believes a status, or
+   * {@code may-stop}, or a plan of a change to the remaining members.
+   */
+  void whileFaultsLast(SeededRandom random) {
+    Console console = site.console();
+    PlannedChanges changes = new PlannedChanges(site);
+    changes.settle();
+    int acceptors = console.active().acceptors().size();
+    if (changes.hasFreeQuorums() && acceptors > 1 && random.nextBoolean()) {
+      changes.follow(new Change.Quorum(random.nextBoolean() ? "grid:rows=2"
+          : "flexible:write=" + acceptors / 2), console.awaitLeader(), false);
+      changes.settle();
+    }
+    List<NodeId> failed = beyondReadQuorum(random).orElseGet(() -> random.shuffled(
+        console.active().ids()).subList(0, random.nextInt(console.active().ids().size())));
+    List<SimulatedNode> left = new ArrayList<>(console.members());
+    left.removeAll(console.named(failed));
+    if (left.isEmpty()) {
+      return;
+    }
+    // Processes that share passive acceptors would duel.
+    boolean isCut = console.active().passive().isEmpty() && random.nextInt(3) == 0;
+    if (isCut) {
+      site.cutOff(console.named(failed));
+    } else {
+      stop(failed);
+    }
+    site.time().pass(STEADY + site.run().passives().timeLimit());
+    console.requireTrueStatus(isCut ? console.members() : left);
+    believe(random.shuffled(left), failed, random);
+    site.run().heal();
+  }
+
+  /** Acceptors without which the leader has a write quorum, but nobody has a read quorum. */
+  private Optional<List<NodeId>> beyondReadQuorum(SeededRandom random) {
+    NodeId leader = site.console().awaitLeader().id();
+    QuorumSystem quorums = site.run().variant().quorums(site.console().active());
+    Set<NodeId> left = new TreeSet<>(quorums.acceptors());
+    for (NodeId id : random.shuffled(quorums.acceptors())) {
+      if (!id.equals(leader) && left.remove(id) && !quorums.isWriteQuorum(left)) {
+        left.add(id);
+      }
+    }
+    return Optional.of(quorums.acceptors().stream().filter(id -> !left.contains(id)).toList())
+        .filter(any -> !quorums.isReadQuorum(left));
+  }
+
+  private void believe(List<SimulatedNode> left, List<NodeId> failed, SeededRandom random) {
+    SimulatedNode asked = left.get(0);
+    SimulatedNode other = random.shuffled(left).get(0);
+    int word = random.nextInt(3);
+    if (word == 0) {
+      failTolerated(asked, failed, random);
+    } else if (word == 1) {
+      String step = asked.id() + " is asked whether " + other.id() + " may stop" + without(failed);
+      if (new Handovers(site).whyNeeded(asked, other, step).isEmpty()) {
+        stop(List.of(other.id()));
+        site.console().requireService(site.manyCommands(), "ToleratesWhatItSays",
+            step + ", and it agrees");
+      }
+    } else {
+      PlannedChanges changes = new PlannedChanges(site);
+      Configuration active = site.console().active();
+      List<Seat> seats = active.members().stream()
+          .filter(member -> !failed.contains(member.id())).map(Seat::of).toList();
+      changes.follow(new Change.SetWithQuorum(seats,
+          changes.hasFreeQuorums() ? MajorityPlugin.NAME : active.quorum()), asked, true);
+    }
   }
 }
