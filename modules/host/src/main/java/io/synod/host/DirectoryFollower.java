@@ -29,6 +29,22 @@ final class DirectoryFollower {
   void check() {
     long known = records.entries().version();
     List<HostPeers.Master> masters = peers.masters();
+    if (!fetching && isAnyAhead(masters, known)) {
+      fetchUpToLeader(masters, known);
+    }
+  }
+
+  /** Without a stream, because each heartbeat asks. */
+  private static boolean isAnyAhead(List<HostPeers.Master> masters, long known) {
+    for (HostPeers.Master master : masters) {
+      if (master.version() > known) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void fetchUpToLeader(List<HostPeers.Master> masters, long known) {
     // A replica that is ahead of the leader may come from a copy of the cluster.
     long decided = masters.stream().filter(HostPeers.Master::leads)
         .mapToLong(HostPeers.Master::version).max().orElse(Long.MAX_VALUE);

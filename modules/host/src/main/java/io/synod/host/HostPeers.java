@@ -189,7 +189,8 @@ final class HostPeers {
   }
 
   private boolean isForeign(HostMessage.Heartbeat beat) {
-    return new ClusterId(beat.origin()).contradicts(new ClusterId(entries.origin()));
+    return beat.origin() != entries.origin()
+        && new ClusterId(beat.origin()).contradicts(new ClusterId(entries.origin()));
   }
 
   /** Whether the last heartbeat of that host was of another cluster. */

@@ -19,6 +19,7 @@ import io.synod.replication.limits.ReplicationSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Takes a snapshot when there is a {@link SnapshotReason}. First it persists a checkpoint of all
@@ -54,8 +55,10 @@ public final class SnapshotPolicy {
   private final Snapshots snapshots;
   private final SnapshotSource snapshotSource;
   private final long everyBytes;
-  private final long everyNanos;
-  private final long everyReplayNanos;
+  /** Made once, because each turn uses them. */
+  private final LongPredicate isOwnTurn;
+  private final Consumer<SnapshotReason> begin = this::begin;
+  private Log every;
   private long bytes;
   /** The time that the state machine has needed for the log since the last snapshot. */
   private long replayNanos;
@@ -119,10 +122,11 @@ public final class SnapshotPolicy {
     this.context = context;
     this.snapshots = snapshots;
     this.snapshotSource = snapshotSource;
+    this.isOwnTurn = snapshotSource::isOwnTurn;
     this.leastGain = LEAST_GAIN.in(context.settings());
     this.everyBytes = context.settings().get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
-    this.everyNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY);
-    this.everyReplayNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY_REPLAY);
+    this.every = new Log(everyBytes, context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY),
+        context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY_REPLAY));
     this.takenNanos = context.clock().nanos();
     this.advancedNanos = takenNanos;
     this.hasLeftovers = snapshots.logDiskSpace() == 0 && snapshots.refusalReason(0).isEmpty();
@@ -158,7 +162,7 @@ public final class SnapshotPolicy {
       advancedNanos = now;
       snapshotSource.advanceLog();
     }
-    SnapshotReason.of(facts(now, backsOff), snapshotSource::isOwnTurn).ifPresent(this::begin);
+    SnapshotReason.of(facts(now, backsOff), isOwnTurn).ifPresent(begin);
   }
 
   private boolean mayBegin() {
@@ -167,10 +171,13 @@ public final class SnapshotPolicy {
 
   private SnapshotReason.Facts facts(long now, boolean backsOff) {
     long size = Math.max(everyBytes, usualGain(snapshots.rewrittenBytes()));
+    if (size != every.bytes()) {
+      every = new Log(size, every.ageNanos(), every.replayNanos());
+    }
     boolean hasDeletions = snapshotSource.deletions() != knownDeletions
         && now - takenNanos >= TimeUnit.SECONDS.toNanos(FIRST_PAUSE_SECONDS);
     return new SnapshotReason.Facts(new Log(bytes, now - takenNanos, replayNanos),
-        new Log(size, everyNanos, everyReplayNanos), backsOff ? Long.MAX_VALUE : maxLogBytes(),
+        every, backsOff ? Long.MAX_VALUE : maxLogBytes(),
         costNanos, snapshots.keepsDeletedFiles() && !isSaved(), snapshotSource.hasGap(),
         hasLeftovers, hasDeletions, backsOff);
   }

@@ -70,7 +70,8 @@ enum SnapshotReason {
 
   /** Why a snapshot begins now, if it does. {@code isOwnTurn} is {@link SnapshotTurns#mayBegin}. */
   static Optional<SnapshotReason> of(Facts facts, LongPredicate isOwnTurn) {
-    for (SnapshotReason reason : ALL) {
+    for (int i = 0; i < ALL.size(); i++) {
+      SnapshotReason reason = ALL.get(i);
       if (reason.applies.test(facts) && (!facts.backsOff || reason.start == Start.EVEN_IN_BACK_OFF)
           && (reason.start != Start.IN_TURN || isOwnTurn.test(facts.overdue()))) {
         return Optional.of(reason);

@@ -127,7 +127,7 @@ public final class NameHolders {
 
   /** Present while a second process calls under the name of that peer. */
   public synchronized Optional<NameClash> clash(NodeId peer) {
-    boolean calls = refused.entrySet().stream().anyMatch(each ->
+    boolean calls = !refused.isEmpty() && refused.entrySet().stream().anyMatch(each ->
         each.getKey().name().equals(peer.name()) && each.getValue().insists()
             && nanos.getAsLong() - each.getValue().lastNanos() < WARNING_NANOS);
     return calls ? Optional.of(NameClash.PEERS_NAME) : Optional.empty();

@@ -71,7 +71,7 @@ public final class MemberDisks {
     for (Value value : accept.values()) {
       bytes += value.size();
     }
-    boolean isAfterGap = broadcast.decided().next().before(accept.first())
+    boolean isAfterGap = accept.first().minus(broadcast.decided()) > 1
         && acceptor.vote(accept.first().plus(-1)) == null;
     return accept.ballot().proposer().equals(context.self()) || space.takeForLog(bytes, isAfterGap)
         || acceptor.currentBallot().filter(stored -> stored.ballot().equals(accept.ballot())

@@ -8,6 +8,8 @@ import java.util.Optional;
  * its id: two values could then be chosen in one instance. {@link #of} is the whole rule.
  */
 public sealed interface StoreStatus {
+  StoreStatus VOTING = new Voting();
+
   /** The acceptor answers and the node may lead, as far as its role in the configuration allows. */
   record Voting() implements StoreStatus {}
 
@@ -29,7 +31,7 @@ public sealed interface StoreStatus {
   static StoreStatus of(boolean named, CheckResult newStore, CheckResult restart, CheckResult log,
       CheckResult cluster) {
     StoreStatus status =
-        !named && newStore instanceof Objection why ? new Learning(why) : new Voting();
+        !named && newStore instanceof Objection why ? new Learning(why) : VOTING;
     if (cluster instanceof Objection why) {
       return new Barred(why, status);
     } else if (log instanceof Objection why) {

@@ -2,7 +2,6 @@ package io.synod.replication.machine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -14,7 +13,8 @@ public final class FunctionCall<T> extends Call {
   private final String name;
   private final Code<T> code;
   private final Consumer<T> then;
-  private Optional<Consumer<Throwable>> failed = Optional.empty();
+  /** Null if an exception stops the node. */
+  private Consumer<Throwable> failed;
   private OptionalLong deadline = OptionalLong.empty();
   private boolean precedesLog;
   private T result;
@@ -33,7 +33,7 @@ public final class FunctionCall<T> extends Call {
 
   /** The node outlasts an exception of the function, and {@code handler} gets it. */
   public FunctionCall<T> onFailure(Consumer<Throwable> handler) {
-    failed = Optional.of(handler);
+    failed = handler;
     return this;
   }
 
@@ -66,7 +66,7 @@ public final class FunctionCall<T> extends Call {
 
   @Override
   protected void run() {
-    if (failed.isPresent()) {
+    if (failed != null) {
       try {
         result = code.call();
       } catch (Throwable e) { // user code may throw anything
@@ -86,13 +86,16 @@ public final class FunctionCall<T> extends Call {
     if (thrown == null) {
       then.accept(result);
     } else {
-      failed.orElseThrow().accept(thrown);
+      failed.accept(thrown);
     }
   }
 
   @Override
   protected void overdue(String why) {
     var busy = new MachineBusyException(name + " got no answer in time: " + why);
-    failed.orElseThrow(() -> busy).accept(busy);
+    if (failed == null) {
+      throw busy;
+    }
+    failed.accept(busy);
   }
 }

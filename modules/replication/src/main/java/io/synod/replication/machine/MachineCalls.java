@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The calls that wait for the state machine, in two queues. Those of the <em>apply queue</em> need
@@ -165,7 +166,8 @@ public final class MachineCalls {
   private void expireDeadlines(long now) {
     List<Call> late = new ArrayList<>();
     if (stage instanceof Running present) {
-      present.slice().calls().stream().filter(call -> call.isLate(now)).forEach(late::add);
+      IntStream.range(0, present.slice().size()).mapToObj(present.slice()::get)
+          .filter(call -> call.isLate(now)).forEach(late::add);
     }
     queries.removeIf(call -> call.isLate(now) && late.add(call));
     String why = late.isEmpty() ? "" : describeLag();
@@ -216,31 +218,34 @@ public final class MachineCalls {
   }
 
   private final class Work implements MachineRunner.Work {
+    /** Empty except in {@link #begin}. */
+    private final List<Call> taken = new ArrayList<>(2);
+
     @Override
     public Slice begin() {
       Invariant.check(stage == Stopped.REQUESTED, "a slice begins at %s with %s", stage, running);
       isSliceAwaited = isLogAwaited;
-      List<Call> calls = new ArrayList<>(Math.min(queries.size() + log.size(), 2 * SLICE_CALLS));
       if (isLogStarved && precedingLog == 0) {
-        take(log, calls);
-        take(queries, calls);
+        take(log);
+        take(queries);
       } else {
-        take(queries, calls);
+        take(queries);
         if (precedingLog == 0 || queries.isEmpty()) {
-          take(log, calls);
+          take(log);
         }
       }
       isSliceAwaited |= isAnyQueued();
-      Slice slice = new Slice(calls, showRunning);
+      Slice slice = new Slice(taken, showRunning);
+      taken.clear();
       stage = new Running(slice, clock.nanos());
       return slice;
     }
 
-    private void take(ArrayDeque<Call> queue, List<Call> into) {
+    private void take(ArrayDeque<Call> queue) {
       for (int left = Math.min(queue.size(), SLICE_CALLS); left > 0; left--) {
         Call call = queue.remove();
         if (call.begin()) {
-          into.add(call);
+          taken.add(call);
           isSliceAwaited |= call.isAwaited();
         }
       }
@@ -259,7 +264,7 @@ public final class MachineCalls {
       } else if (failure instanceof RuntimeException exception) {
         throw exception;
       }
-      List<Call> calls = ((Running) stage).slice().calls();
+      Slice calls = ((Running) stage).slice();
       isLogStarved = false;
       for (int i = calls.size() - 1; i >= result.made(); i--) {
         putBack(calls.get(i));

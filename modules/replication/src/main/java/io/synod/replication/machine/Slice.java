@@ -1,7 +1,6 @@
 package io.synod.replication.machine;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,7 +16,7 @@ public final class Slice {
   private static final long NANOS = Duration.ofMillis(2).toNanos();
   private static final int RESULT_BYTES = 64 << 10;
 
-  private final List<Call> calls;
+  private final Call[] calls;
   private final Consumer<Call> showRunning;
 
   /**
@@ -31,12 +30,16 @@ public final class Slice {
 
   /** {@code showRunning} gets each call before it is made, and null after the last one. */
   Slice(List<Call> calls, Consumer<Call> showRunning) {
-    this.calls = Collections.unmodifiableList(calls);
+    this.calls = calls.toArray(new Call[calls.size()]);
     this.showRunning = showRunning;
   }
 
-  List<Call> calls() {
-    return calls;
+  int size() {
+    return calls.length;
+  }
+
+  Call get(int index) {
+    return calls[index];
   }
 
   /**
@@ -51,9 +54,9 @@ public final class Slice {
     long bytes = 0;
     int made = 0;
     try {
-      while (made < calls.size() && last - began < NANOS && bytes < RESULT_BYTES
+      while (made < calls.length && last - began < NANOS && bytes < RESULT_BYTES
           && !isStopping.getAsBoolean()) {
-        Call call = calls.get(made);
+        Call call = calls[made];
         showRunning.accept(call);
         call.run();
         call.usedNanos = nanos.getAsLong() - last;
@@ -61,7 +64,7 @@ public final class Slice {
         bytes += call.resultBytes();
         made++;
       }
-      return new Result(made, made == calls.size(), Optional.empty());
+      return new Result(made, made == calls.length, Optional.empty());
     } catch (RuntimeException | Error e) {
       return new Result(made, false, Optional.of(e));
     } finally {

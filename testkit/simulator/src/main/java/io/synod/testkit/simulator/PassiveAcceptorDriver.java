@@ -115,7 +115,8 @@ public final class PassiveAcceptorDriver implements PassiveAcceptors {
 
   @Override
   public long room() {
-    return drivers.values().stream().mapToLong(Driver::room).min().orElse(Long.MAX_VALUE);
+    return drivers.isEmpty() ? Long.MAX_VALUE
+        : drivers.values().stream().mapToLong(Driver::room).min().orElseThrow();
   }
 
   /** Passes a message of the node to a passive acceptor; a message to an unknown one is lost. */
