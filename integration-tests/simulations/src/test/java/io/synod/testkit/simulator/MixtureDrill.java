@@ -129,7 +129,7 @@ final class MixtureDrill implements RunScript {
     await("the change ends", () -> !outcome.isEmpty());
     if (outcome.get(0) instanceof ChangeOutcome.Refused refused) {
       assertThat(status().latestDecided()).isEqualTo(before);
-      return Optional.of(refused.reason());
+      return Optional.of(refused.reason()).filter(why -> !why.contains("would change nothing"));
     }
     assertThat(outcome.get(0)).isInstanceOf(ChangeOutcome.Active.class);
     return Optional.empty();

@@ -72,7 +72,8 @@ public final class VariantChange {
     Configuration after = withMembers(before).quorum(target.quorum());
     after = withAuthority(target.mode().map(after::mode).orElse(after));
     checkMembers(after);
-    if (after.sameMembers(before)) {
+    // Without such a rest the cluster has that variant already, and the change succeeds.
+    if (after.sameMembers(before) && ofRestarts().findAny().isPresent()) {
       throw new IllegalArgumentException("this would change nothing: the cluster has the quorums,"
           + " the mode and the authority of " + name
           + ofRestarts().map(rest -> "; " + rest).collect(Collectors.joining()));

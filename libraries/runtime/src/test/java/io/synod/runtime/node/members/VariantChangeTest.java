@@ -106,12 +106,17 @@ class VariantChangeTest {
         .hasMessageContaining("change the members first");
   }
 
+  @Test
+  void theVariantThatTheClusterHasIsNoError() throws Exception {
+    Configuration first = cluster("");
+    assertThat(to("multi-paxos", first).sameMembers(first)).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
     "abd | '' | registers instead of a log",
     "diskless | '' | synod.register = volatile",
     "disk-paxos | '' | --members",
-    "multi-paxos | '' | would change nothing",
     "unstable-processes | '' | no era contains synod.election = unstable-processes",
     "vertical-paxos | synod.election = lease | choose another election",
     "verticl-paxos | '' | vertical-paxos",
