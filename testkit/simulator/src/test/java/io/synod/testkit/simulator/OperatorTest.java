@@ -54,6 +54,12 @@ class OperatorTest {
     run(of(variant).stateOnDisk(true), "imported-state,joiners-without-list");
   }
 
+  @Test
+  void theWorkOfANewLeaderEndsAndTheLastReplicaThatServesIsKept() {
+    LongStream.of(1, 3, 7)
+        .forEach(seed -> run(of("multi-paxos").nodes(5).seed(seed), "lagging-machine"));
+  }
+
   /** An auxiliary has no log, so it is the first to build on an old era. */
   @Test
   void plansAndChangesAreRightAtAuxiliaries() {
