@@ -64,7 +64,7 @@ public final class ChangePlanner {
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.refused(member).ifPresent(refusals::add));
     if (joining.isEmpty() && before.sameMembers(after)) {
-      // Whoever replaces a member by itself expects another store.
+      // An operator who replaces a member by itself expects another store.
       (after.members().stream().anyMatch(m -> m.incarnation().equals(Incarnation.PRESENT))
           ? refusals : warnings)
           .add("this would change nothing: members, stores, quorums and mode are already so");

@@ -55,7 +55,7 @@ public final class Tolerance {
   }
 
   /**
-   * Whether the service goes on for good without these, whoever leads now; if need be after a
+   * Whether the service continues without these under any leader, if need be after a
    * {@link Failover}.
    */
   public boolean survives(Set<NodeId> failed) {

@@ -180,7 +180,7 @@ public final class DiskSpace {
     long part = (reserve - growth) / 4;
     long room = reading.left - (reserve - part);
     long taken = reading.ofLog.get();
-    // One value needs no room of its size: a large one could hold the follower back for ever.
+    // The first value is taken at any size, because a large one might otherwise never fit.
     boolean fits = room >= 0 && (taken == 0 || taken + bytes <= room / COPIES_OF_LOG)
         || reading.full && logWhileFull + bytes <= Math.min(LITTLE_LOG, part / 4);
     if (fits) {
