@@ -36,8 +36,13 @@ public final class GroupJudge implements Placer.Health {
   /** Thousands of groups ask the same. */
   private final Map<Question, OptionalInt> answers = new LinkedHashMap<>();
 
-  /** Whether the copy at each position runs. */
-  private record Question(Shape shape, List<Boolean> running) {}
+  /**
+   * One answer holds for all groups that agree in these.
+   *
+   * @param running whether the copy at each position runs
+   * @param ranks the order of their names, by which a grid places them
+   */
+  private record Question(Shape shape, List<Boolean> running, List<Integer> ranks) {}
 
   /** {@code known} is as {@link HostContext.Environment#rules}. */
   public GroupJudge(Function<Shape, Optional<ShapeRules>> known) {
@@ -96,8 +101,10 @@ public final class GroupJudge implements Placer.Health {
 
   private OptionalInt tolerates(GroupEntry group, List<Boolean> running) {
     List<Copy> copies = group.layout().copies();
+    List<NodeId> names = copies.stream().map(Copy::id).toList();
+    List<Integer> ranks = names.stream().sorted().map(names::indexOf).toList();
     return known.apply(group.shape()).map(its -> answers.computeIfAbsent(
-        new Question(group.shape(), running), first -> {
+        new Question(group.shape(), running, ranks), first -> {
           Set<NodeId> failed = down(group, copy -> running.get(copies.indexOf(copy)));
           return its.rules().judge(its.of(group.shape(), copies)).tolerance().stream()
               .mapToInt(tolerance -> tolerance.smallestLoss(failed).size() - 1).findFirst();

@@ -472,6 +472,7 @@ public final class ReconfigurationCoordinator {
     return obstacle(change)
         .map(any -> rules().obstacle(change.joiningMembers.wanted(), this::answers)
             .orElse("waiting for the members to answer"))
+        .or(() -> rules().obstacleToLeave(change.before, this::answers))
         .or(() -> missingFounders(change.joiningMembers.resolved()))
         .or(change.joiningMembers::withoutService)
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");

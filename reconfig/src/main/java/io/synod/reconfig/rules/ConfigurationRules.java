@@ -65,8 +65,9 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     }
     return unusable.isPresent()
         ? new Verdict(refusals, Optional.empty(), inherited, Optional.empty())
-        : new Verdict(
-            refusals, obstacle(wanted, answers), inherited, Optional.of(tolerance(wanted)));
+        : new Verdict(refusals, obstacle(wanted, answers)
+            .or(() -> before.flatMap(last -> obstacleToLeave(last, answers))), inherited,
+            Optional.of(tolerance(wanted)));
   }
 
   private String withAdvice(
@@ -135,6 +136,22 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     }
     return tolerance(wanted).decidesWithout(silent) ? Optional.empty()
         : Optional.of("the members that answer could not elect a leader" + advice);
+  }
+
+  /**
+   * Why no era can follow that one now. An era of a master begins with phase 1, so even a leader in
+   * office needs a read quorum for it. Auxiliaries report only on request, and count as answering.
+   */
+  public Optional<String> obstacleToLeave(Configuration last, Predicate<NodeId> answers) {
+    if (!node.hasMaster(last)) {
+      return Optional.empty();
+    }
+    Set<NodeId> heard = new TreeSet<>(last.acceptors());
+    heard.removeIf(id -> !answers.test(id) && !last.isAuxiliary(id));
+    return QuorumTraits.ifTheyFit(quorums, last, system -> system.isReadQuorum(heard)).orElse(true)
+        ? Optional.empty()
+        : Optional.of("an era of the master begins with a read quorum of " + last.acceptors()
+            + ", and only " + heard + " answer: start the others");
   }
 
   /** The failures that a configuration with usable quorums survives. */

@@ -69,10 +69,13 @@ public record NodeTraits(
     return configuration.authority().orElse(firstAuthority) == Authority.MASTER;
   }
 
-  /** Whether a leader is known to run phase 1 only when it takes office. */
+  /**
+   * Whether a leader runs phase 1 only when it takes office. A plugin without modes is taken to do
+   * so: if it does not, its stalled commands show that, whereas a false "stopped" invites a repair
+   * that loses data.
+   */
   boolean readsOnce(Configuration configuration) {
-    return mode.filter(usual -> configuration.mode().orElse(usual) == ConsensusMode.FAST)
-        .isPresent();
+    return mode.map(usual -> configuration.mode().orElse(usual) == ConsensusMode.FAST).orElse(true);
   }
 
   /** If the named leader has left the cluster, the first member that may lead takes its place. */

@@ -43,8 +43,13 @@ final class IrreplaceableLeader {
         judged = now;
         command = commandFor(now);
       }
-      return "the leader " + leader + " must not stop: it takes writes, but no new leader could be"
-          + " elected, because " + members.missing(active) + " If they are lost, "
+      String warning = "the leader " + leader + " must not stop: it takes writes, but no new leader"
+          + " could be elected, because " + members.missing(active);
+      if (rules.obstacleToLeave(active, id -> !now.missing().contains(id)).isPresent()) {
+        return warning + " A master cannot change the members without them. If they are lost, take"
+            + " a backup at " + leader + ", and restore it";
+      }
+      return warning + " If they are lost, "
           + command.map(text -> "run '" + text + "'").orElse("change to members without them")
           + " while " + leader + " leads. That loses no data";
     });

@@ -134,7 +134,8 @@ final class Console {
     if (!time.await(nanos, ended)) {
       at.event(() -> at.process().membership().cancel(List.of(), cancelled -> {}));
       time.require("ChangeEnds", "the operator has asked for '" + change.text() + "', and has"
-          + " cancelled it", ended, this::problems);
+          + " cancelled it", ended,
+          () -> at.process().membershipStatus().change().orElse("") + "; " + problems());
     }
     return outcome.stream().findFirst().orElse(new ChangeOutcome.Indeterminate("it has stopped"));
   }
@@ -177,7 +178,8 @@ final class Console {
       if (!time.await(NOTICES,
           () -> lostQuorum(node).isEmpty() || !applies(node, EventSimulator.SECOND))) {
         throw time.violated("ServingHasQuorum", node.id() + " has answered commands for "
-            + NOTICES / EventSimulator.SECOND + " s", "it says: " + lostQuorum(node).orElse(""));
+            + NOTICES / EventSimulator.SECOND + " s", "it says: " + lostQuorum(node).orElse("")
+            + ", of " + active());
       }
     }
   }

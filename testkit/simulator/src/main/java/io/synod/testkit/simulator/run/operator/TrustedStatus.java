@@ -44,7 +44,7 @@ record TrustedStatus(Site site) {
     if (earlier.isEmpty() || !failed.isEmpty()) {
       site.console().requireService(site.manyCommands(), "ToleratesWhatItSays", asked.id()
           + " has said that " + failed.size() + " may fail" + without(earlier) + ", and " + failed
-          + " have");
+          + " have, of " + status.configuration());
     }
     if (site.run().faults().budget().stable()) {
       site.console().requireReadyOnesServe();
