@@ -101,6 +101,10 @@ final class DecidedChanges {
       ask(() -> inForce.acceptors().stream()
           .filter(id -> !recorded.contains(id) && !id.equals(context.self()))
           .forEach(tracker::ask));
+    } else if (configurations.active().compareTo(era) < 0 && !inForce.passive().isEmpty()
+        && inForce.member(context.self()).isEmpty()) {
+      // Passive acceptors wait for the logs of these, which no longer report to a node that leaves.
+      ask(() -> inForce.learners().forEach(tracker::ask));
     } else if (mainIsAway && configurations.active().equals(era)) {
       ask(() -> tracker.askAuxiliaries(recorded));
     }

@@ -162,6 +162,14 @@ class ConfigurationRulesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"master, true", "'', false"})
+  void onlyAChangeByAMasterNeedsAReadQuorumOfTheLastEra(String traits, boolean waits) {
+    Set<NodeId> left = Set.of(N1, NodeId.of("n2"));
+    assertThat(rules(traits).judge(of("aaaa", "flexible:write=2"), of("aa", "majority"),
+        left::contains).obstacle().isPresent()).isEqualTo(waits);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"acceptors", "isReadQuorum", "isWriteQuorum", "quorumWatermark",
       "excluding", "expectsAuxiliaries", "expectsLostVotes"})
   void quorumsWithAMethodThatThrowsAreRefused(String broken) {

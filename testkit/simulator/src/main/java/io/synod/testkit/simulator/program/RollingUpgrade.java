@@ -48,16 +48,20 @@ public final class RollingUpgrade {
 
   private void look(Network network, SeededRandom random, int number) {
     List<ProgramRun.Replica> all = network.run().replicas();
+    forgetRemoved(all);
+    if (number % LOOKS_PER_RESTART == 0) {
+      firstOld(random.shuffled(all)).ifPresent(old -> network.run().restart(old.machine()));
+    }
+    network.after(LOOK, () -> look(network, random, number + 1));
+  }
+
+  private void forgetRemoved(List<ProgramRun.Replica> all) {
     for (ProgramRun.Replica replica : all) {
       if (all.stream().anyMatch(peer -> peer.group().equals(replica.group())
           && !peer.members().learners().contains(replica.run().node()))) {
         steady.remove(replica.run());
       }
     }
-    if (number % LOOKS_PER_RESTART == 0) {
-      firstOld(random.shuffled(all)).ifPresent(old -> network.run().restart(old.machine()));
-    }
-    network.after(LOOK, () -> look(network, random, number + 1));
   }
 
   private Optional<ProgramRun.Replica> firstOld(List<ProgramRun.Replica> replicas) {
@@ -128,7 +132,9 @@ public final class RollingUpgrade {
     private RuntimeException outdated(OlderReleaseException cause) {
       if (installed.isEmpty() || upgraded.contains(run)) {
         return cause;
-      } else if (steady.contains(run)) {
+      }
+      forgetRemoved(installed.get().run().replicas());
+      if (steady.contains(run)) {
         installed.get().findings().violated("VersionAwaitsMembers",
             run + " is a member of " + group + ", and no version may exclude it",
             "it stops: " + cause.getMessage());

@@ -56,7 +56,9 @@ record ClientOverload(Site site) {
     if (2 * answered < FITTING / replicas || 3 * unknown > outcomes.size()) {
       throw site.time().violated("OverloadIsRefused", fact, applied + " are applied; of "
           + outcomes.size() + " callers, " + answered + " get a result, and " + unknown
-          + " do not know the outcome");
+          + " do not know the outcome" + outcomes.stream()
+              .filter(Outcome.Indeterminate.class::isInstance).reduce((first, last) -> last)
+              .map(last -> ", such as " + last).orElse(""));
     }
   }
 }

@@ -23,6 +23,8 @@ import java.util.TreeSet;
 record TrustedStatus(Site site) {
   /** Long enough for each node to notice a fault, and for a leader to suspend members. */
   private static final long STEADY = 8 * EventSimulator.SECOND;
+  /** An idle auxiliary is asked only so often. */
+  private static final long AUXILIARY_IS_ASKED = 60 * EventSimulator.SECOND;
 
   /** As many acceptors fail as the leader says that it tolerates. */
   void run() {
@@ -101,7 +103,9 @@ record TrustedStatus(Site site) {
     } else {
       stop(failed);
     }
-    site.time().pass(STEADY + site.run().passives().timeLimit());
+    boolean hasAuxiliary = failed.stream().anyMatch(console.active()::isAuxiliary);
+    site.time().pass(
+        STEADY + site.run().passives().timeLimit() + (hasAuxiliary ? AUXILIARY_IS_ASKED : 0));
     console.requireTrueStatus(isCut ? console.members() : left);
     believe(random.shuffled(left), failed, random);
     site.run().heal();
