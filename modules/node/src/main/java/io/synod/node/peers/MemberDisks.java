@@ -47,7 +47,7 @@ public final class MemberDisks {
   private Optional<String> clusterFull = Optional.empty();
   private DiskState state = DiskState.GOOD;
   private long changedAt;
-  /** The last decision for which there was no room. */
+  /** How far the log was decided when a decision last found no room. */
   private InstanceId missed = InstanceId.NONE;
 
   MemberDisks(ProtocolStack layers, FailureDetector detector, Notices notices, OwnSpace space,
@@ -95,7 +95,7 @@ public final class MemberDisks {
       InstanceId instance = all.first().plus(i);
       if (broadcast.decided().before(instance) && !space.takeForLog(values.get(i).size(), false)
           && !freesFiles(instance)) {
-        missed = instance;
+        missed = InstanceId.max(instance, all.decided());
         return i == 0 ? Optional.empty() : Optional.of(
             new Decisions(all.ballot(), all.first(), values.subList(0, i), all.decided()));
       }
@@ -111,7 +111,10 @@ public final class MemberDisks {
 
   /** Why this node rejects commands for lack of space. */
   public Optional<Finding> problem() {
-    if (isFull() && broadcast.decided().before(missed)) {
+    if (!isFull() && broadcast.decided().before(missed)) {
+      return Optional.of(new Finding(Finding.Kind.BEHIND, "this node catches up, because its disk"
+          + " had no room for the log. If this lasts, free some space there"));
+    } else if (broadcast.decided().before(missed)) {
       return Optional.of(new Finding(Finding.Kind.NO_SPACE, "this node rejects writes, and has"
           + " stopped following the log: the disk of " + context.self() + " is almost full; free"
           + " some space there, or enlarge the file system. It then catches up by itself"));
