@@ -85,8 +85,13 @@ public interface Journal extends AutoCloseable {
       return append(parts.get(0));
     }
     ByteBuffer whole = ByteBuffer.allocate(length(parts));
-    parts.forEach(part -> whole.put(part.duplicate()));
-    return append(whole.flip());
+    int at = 0;
+    for (int i = 0; i < parts.size(); i++) {
+      ByteBuffer part = parts.get(i);
+      whole.put(at, part, part.position(), part.remaining());
+      at += part.remaining();
+    }
+    return append(whole);
   }
 
   /** The bytes of a record that consists of these parts. */

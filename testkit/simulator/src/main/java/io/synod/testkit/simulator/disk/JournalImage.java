@@ -45,8 +45,10 @@ final class JournalImage {
 
   void append(long position, long durable, boolean checkpoint, ByteBuffer record) {
     byte[] bytes = new byte[HEADER + record.remaining()];
-    ByteBuffer frame = ByteBuffer.wrap(bytes);
-    frame.putInt(record.remaining()).putInt(checksum(record)).put(record.duplicate());
+    record.get(record.position(), bytes, HEADER, record.remaining());
+    crc.reset();
+    crc.update(bytes, HEADER, record.remaining());
+    ByteBuffer.wrap(bytes).putInt(record.remaining()).putInt((int) crc.getValue());
     long mark = durable > marked ? durable : 0;
     marked = Math.max(marked, durable);
     frames.add(new Frame(position, mark, checkpoint, bytes, true));
