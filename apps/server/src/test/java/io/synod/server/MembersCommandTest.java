@@ -144,6 +144,13 @@ class MembersCommandTest {
   }
 
   @Test
+  void aScriptSeesWhetherToAskAgain() throws IOException {
+    membership.end(new ChangeOutcome.Refused("no quorum", ChangeOutcome.Refused.Kind.UNAVAILABLE));
+    assertThat(run("members remove n1 --json")).isOne();
+    assertThat(lastLine().path("refusal").asText()).isEqualTo("unavailable");
+  }
+
+  @Test
   void aRefusedOrUnknownChangeReturnsOneAndOneSentence() throws IOException {
     membership.end(new ChangeOutcome.Refused("another change is on its way"));
     assertThat(run("members remove n1 --json")).isOne();

@@ -173,10 +173,24 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
 
   /** Changes the members as an operator does it; waits until it is done. */
   public void set(String quorum, Stream<String> some, Stream<String> others) throws IOException {
-    String seats = Stream.concat(some, others).collect(Collectors.joining(","));
-    ChildProcess.Result result = ThisJvm.synod(
-        "members", "--server", admin(0), "--json", "set", seats, "--quorum", quorum);
-    assertThat(result.exit()).as(result.out() + result.err()).isZero();
+    assertIsSet(askToSet(quorum, Stream.concat(some, others).toList()));
+  }
+
+  /** The same where the acceptors may pause: asks again while they are unavailable. */
+  public void setWhenAvailable(String quorum, Stream<String> some, Stream<String> others)
+      throws IOException {
+    List<String> seats = Stream.concat(some, others).toList();
+    assertIsSet(await().atMost(ChildProcess.TIMEOUT).until(() -> askToSet(quorum, seats),
+        result -> !result.lastLine().contains("\"refusal\":\"unavailable\"")));
+  }
+
+  private ChildProcess.Result askToSet(String quorum, List<String> seats) {
+    return ThisJvm.synod("members", "--server", admin(0), "--json", "set", String.join(",", seats),
+        "--quorum", quorum);
+  }
+
+  private static void assertIsSet(ChildProcess.Result result) throws IOException {
+    assertThat(result.exit()).as(result.err() + result.out()).isZero();
     JsonNode done = JSON.readTree(result.lastLine());
     assertThat(done.path("safeToStop").isArray()).as(result.out()).isTrue();
   }

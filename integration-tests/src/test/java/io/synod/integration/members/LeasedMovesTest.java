@@ -45,10 +45,13 @@ class LeasedMovesTest {
   void acceptorsMoveToSharedStorageAndBackUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "leased", CLIENTS)) {
       load.awaitMore();
-      load.during(() -> cluster.set("majority", cluster.processes("proposer"), memories()));
+      // A lease is lost whenever the disk needs longer for a write than the address allows.
+      load.during(
+          () -> cluster.setWhenAvailable("majority", cluster.processes("proposer"), memories()));
       load.during(() -> cluster.kill(cluster.awaitLeader()));
       cluster.startMissing();
-      load.during(() -> cluster.set("majority", cluster.processes("acceptor"), Stream.of()));
+      load.during(
+          () -> cluster.setWhenAvailable("majority", cluster.processes("acceptor"), Stream.of()));
       load.endAndCheck();
     }
     assertThat(cluster.status(cluster.awaitLeader()).path("era").asLong()).isEqualTo(2);

@@ -236,9 +236,10 @@ public final class AdminClient {
 
   private CommandFailedException refusal(JsonNode body) {
     String why = body.path("error").asText(body.toString());
-    return CommandFailedException.failed(server + ": " + why
+    return CommandFailedException.refused(server + ": " + why
         + (KnownError.of(why) == KnownError.UNKNOWN_CHANGE
-            ? ". This node runs an earlier release: upgrade it, or ask another node" : ""));
+            ? ". This node runs an earlier release: upgrade it, or ask another node" : ""),
+        body.path("refusal").textValue());
   }
 
   private CommandFailedException failure(Throwable thrown) {

@@ -136,7 +136,8 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
       return ExitCodes.DONE;
     } catch (CommandFailedException e) {
       if (json && e.exitCode() == ExitCodes.FAILED) {
-        line(known(client)).put("error", e.getMessage()).print(out());
+        line(known(client)).put("error", e.getMessage()).put("refusal", e.refusal().orElse(null))
+            .print(out());
       }
       throw e;
     }
