@@ -54,6 +54,7 @@ public final class StoreChecks {
   private final Runnable changed;
   /** An era has named this very store, for a vote or for the right to lead. */
   private boolean named;
+  private Optional<NodeId> served = Optional.empty();
 
   /**
    * Nothing happens before {@link #start}.
@@ -297,7 +298,9 @@ public final class StoreChecks {
   public void onNamed() {
     named = true;
     changed.run();
-    serve();
+    if (!receiver().equals(served)) { // the same leader would get each open request twice
+      serve();
+    }
   }
 
   /**
@@ -305,7 +308,12 @@ public final class StoreChecks {
    * would seem complete, but could not tolerate the failure of another member yet.
    */
   public void serve() {
-    replica.leader(!named && isFounding() ? Optional.empty() : layers.election().leader());
+    served = receiver();
+    replica.leader(served);
+  }
+
+  private Optional<NodeId> receiver() {
+    return !named && isFounding() ? Optional.empty() : layers.election().leader();
   }
 
   /** The address at which the other members reach this node. */
