@@ -23,6 +23,7 @@ public final class MachineSpeed {
   private final List<Runnable> held = new ArrayList<>();
   private boolean hasThread;
   private long commandNanos;
+  private long otherNanos;
   private long hangsUntil;
 
   MachineSpeed(EventSimulator simulator, SeededRandom random) {
@@ -34,6 +35,13 @@ public final class MachineSpeed {
   public void commandsTake(long nanos) {
     hasThread = true;
     commandNanos = nanos;
+    otherNanos = nanos;
+  }
+
+  /** As {@link #commandsTake}, but the other calls, such as those for withdrawals, take no time. */
+  public void onlyCommandsTake(long nanos) {
+    commandsTake(nanos);
+    otherNanos = 0;
   }
 
   /** No call returns for that time. */
@@ -46,6 +54,7 @@ public final class MachineSpeed {
   /** Calls take no time any more. */
   public void heal() {
     commandNanos = 0;
+    otherNanos = 0;
     hangsUntil = simulator.now();
     release();
   }
@@ -119,7 +128,8 @@ public final class MachineSpeed {
         used = 0;
       } else {
         long calls = applied > 0 ? applied : random.nextInt(8) / 7;
-        used += calls * (commandNanos / 2 + random.nextLong(commandNanos + 1));
+        long each = applied > 0 ? commandNanos : otherNanos;
+        used += calls * (each / 2 + random.nextLong(each + 1));
       }
       return used;
     }

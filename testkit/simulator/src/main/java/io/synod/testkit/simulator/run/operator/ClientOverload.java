@@ -26,7 +26,7 @@ record ClientOverload(Site site) {
     int clients = 2 + random.nextInt(19);
     long each = timeout.toNanos() / FITTING;
     List<SimulatedNode> replicas = console.replicas();
-    replicas.forEach(replica -> replica.speed().commandsTake(each));
+    replicas.forEach(replica -> replica.speed().onlyCommandsTake(each));
     for (int i = 0; i < FIRST_COMMANDS; i++) {
       console.applies(replicas.get(0), timeout.toNanos());
     }
