@@ -185,10 +185,19 @@ public final class MemberChanges {
     List<NodeId> newcomers = wanted.ids().stream()
         .filter(id -> wanted.mayLead(id) && !members.active().mayLead(id)).toList();
     inspection.check(members.active(), wanted, ofMembers -> coordinator.inspection().check(wanted,
-        ofMaster -> then.accept(Stream.of(unfinished(wanted).stream(),
-            goal.objection(wanted).stream(),
+        ofMaster -> confirmLeader(ofQuorum -> then.accept(Stream.of(unfinished(wanted).stream(),
+            ofQuorum.stream(), goal.objection(wanted).stream(),
             comparison.objection(wanted, newcomers).stream(), ofMembers.stream(), ofMaster.stream())
-            .flatMap(each -> each).toList())));
+            .flatMap(each -> each).toList()))));
+  }
+
+  /** No rule says whether a consensus plugin needs the missing read quorum, so this tries it. */
+  private void confirmLeader(Consumer<Optional<String>> then) {
+    if (members.irreplaceableLeader(members.active()).equals(Optional.of(context.self()))) {
+      server.confirm(then);
+    } else {
+      then.accept(Optional.empty());
+    }
   }
 
   /** Only the leader knows whether a change may replace an era that is not active. */

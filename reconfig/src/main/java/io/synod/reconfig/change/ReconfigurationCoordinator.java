@@ -470,16 +470,16 @@ public final class ReconfigurationCoordinator {
     }
     // Members that were heard a moment ago need time to answer, and no advice to start them.
     return obstacle(change)
-        .map(any -> rules().obstacle(change.joiningMembers.wanted(), this::answers)
+        .map(any -> rules().obstacle(change.before, change.joiningMembers.wanted(), this::answers)
             .orElse("waiting for the members to answer"))
-        .or(() -> rules().obstacleToLeave(change.before, this::answers))
         .or(() -> missingFounders(change.joiningMembers.resolved()))
         .or(change.joiningMembers::withoutService)
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
   }
 
   private Optional<String> obstacle(Change change) {
-    return rules().obstacle(change.joiningMembers.wanted(), id -> answers(id, change));
+    return rules()
+        .obstacle(change.before, change.joiningMembers.wanted(), id -> answers(id, change));
   }
 
   /**

@@ -11,11 +11,15 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -95,6 +99,15 @@ public final class ReconfigurationServer {
     refusal.or(() -> objection.apply(ask.wanted()).filter(why -> isNew)).ifPresentOrElse(
         why -> request.done(new ChangeOutcome.Refused(why)),
         () -> reconfiguration.change(ask.expected(), ask.wanted(), request));
+  }
+
+  /** For a plan: asks a quorum as a request does, and passes the refusal that this would get. */
+  public void confirm(Consumer<Optional<String>> then) {
+    Queue<Consumer<Optional<String>>> once = new ArrayDeque<>(List.of(then));
+    Consumer<Boolean> end = isConfirmed -> Optional.ofNullable(once.poll()).ifPresent(it ->
+        it.accept(isConfirmed ? Optional.empty() : Optional.of(RemoteRequest.noQuorum(context))));
+    TimerKind.DEADLINE.after(context.timers(), RemoteRequest.SILENT_NANOS, () -> end.accept(false));
+    broadcast.readIndex(index -> end.accept(index >= 0));
   }
 
   private void remember(Key key, RemoteRequest request) {

@@ -20,7 +20,7 @@ final class RemoteRequest implements ChangeRequest {
   /** The time between two requests to a quorum, or to the node that received the request. */
   private static final long CONFIRM_NANOS = Durations.RESEND_MAX;
   /** After this time without an answer, the quorum or that node counts as not answering. */
-  private static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
+  static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
@@ -64,11 +64,15 @@ final class RemoteRequest implements ChangeRequest {
       if (confirmedAt == null || now - confirmedAt > SILENT_NANOS) {
         return now - begunAt < CONFIRM_NANOS
             ? "asking the acceptors whether " + context.self() + " still leads"
-            : "no quorum of the acceptors answers the leader " + context.self();
+            : noQuorum(context);
       }
     }
     return now - askedAt <= SILENT_NANOS ? ""
         : requester + ", which received the request, does not answer the leader " + context.self();
+  }
+
+  static String noQuorum(NodeContext leader) {
+    return "no quorum of the acceptors answers the leader " + leader.self();
   }
 
   private void confirm(long now) {

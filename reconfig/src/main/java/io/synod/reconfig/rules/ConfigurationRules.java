@@ -65,9 +65,8 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     }
     return unusable.isPresent()
         ? new Verdict(refusals, Optional.empty(), inherited, Optional.empty())
-        : new Verdict(refusals, obstacle(wanted, answers)
-            .or(() -> before.flatMap(last -> obstacleToLeave(last, answers))), inherited,
-            Optional.of(tolerance(wanted)));
+        : new Verdict(refusals, before.map(last -> obstacle(last, wanted, answers))
+            .orElseGet(() -> obstacle(wanted, answers)), inherited, Optional.of(tolerance(wanted)));
   }
 
   private String withAdvice(
@@ -117,6 +116,12 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
    * Only {@link Verdict#obstacle}, for a change that waits. A decided era that cannot become active
    * would also hold up the change that repairs it.
    */
+  public Optional<String> obstacle(
+      Configuration before, Configuration wanted, Predicate<NodeId> answers) {
+    return obstacle(wanted, answers).or(() -> obstacleToLeave(before, answers));
+  }
+
+  /** The same, whichever configuration it follows. */
   public Optional<String> obstacle(Configuration wanted, Predicate<NodeId> answers) {
     QuorumSystem system = quorums.apply(wanted);
     Set<NodeId> silent = new TreeSet<>(wanted.ids());

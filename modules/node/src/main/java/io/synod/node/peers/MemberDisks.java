@@ -111,19 +111,22 @@ public final class MemberDisks {
 
   /** Why this node rejects commands for lack of space. */
   public Optional<Finding> problem() {
-    if (!isFull() && broadcast.decided().before(missed)) {
-      return Optional.of(new Finding(Finding.Kind.BEHIND, "this node catches up, because its disk"
-          + " had no room for the log. If this lasts, free some space there"));
-    } else if (broadcast.decided().before(missed)) {
-      return Optional.of(new Finding(Finding.Kind.NO_SPACE, "this node rejects writes, and has"
-          + " stopped following the log: the disk of " + context.self() + " is almost full; free"
-          + " some space there, or enlarge the file system. It then catches up by itself"));
+    if (broadcast.decided().before(missed)) {
+      return Optional.of(missedLog());
     }
     Optional<String> own = !isFull() ? space.fullHeap() : Optional.of("the disk of "
         + context.self()
         + " is almost full; free some space there, or enlarge the file system");
     return clusterFull.map(why -> rejecting(Finding.Kind.CLUSTER_FULL, why))
         .or(() -> own.map(why -> rejecting(Finding.Kind.NO_SPACE, why)));
+  }
+
+  private Finding missedLog() {
+    return isFull() ? new Finding(Finding.Kind.NO_SPACE, "this node rejects writes, and has"
+        + " stopped following the log: the disk of " + context.self() + " is almost full; free"
+        + " some space there, or enlarge the file system. It then catches up by itself")
+        : new Finding(Finding.Kind.BEHIND, "this node catches up, because its disk had no room for"
+            + " the log. If this lasts, free some space there");
   }
 
   private static Finding rejecting(Finding.Kind kind, String why) {

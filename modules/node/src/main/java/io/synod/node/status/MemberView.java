@@ -207,7 +207,7 @@ public final class MemberView implements MemberFacts.Source {
   }
 
   /** The leader in office, if it can go on, but no new leader could be elected. */
-  Optional<NodeId> irreplaceableLeader(Configuration active) {
+  public Optional<NodeId> irreplaceableLeader(Configuration active) {
     Set<NodeId> missing = notVoting(active);
     return leaderInOffice()
         .filter(id -> !missing.isEmpty() && rules.tolerance(active).dependsOn(id, missing));
