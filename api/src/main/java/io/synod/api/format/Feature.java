@@ -1,5 +1,6 @@
 package io.synod.api.format;
 
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import java.util.Collection;
 import java.util.List;
@@ -70,7 +71,9 @@ public enum Feature {
   COMMAND_RUNS(6, Place.LOG, "one entry for the commands that a session submits together"),
   UNLOADED_REPLICAS(6, Place.METADATA, "idle replicas of which a host keeps only a record"),
   MACHINE_PROGRESS(7, Place.MESSAGES, "reports of how far a state machine has applied the log"),
-  EXACT_CHANGES(7, Place.MESSAGES, "changes that are computed from the era which they replace");
+  EXACT_CHANGES(7, Place.MESSAGES, "changes that are computed from the era which they replace"),
+  SITES(7, Place.LOG, "the sites of members, and the quorums that a rule over them gives"),
+  GROUP_SITES(7, Place.METADATA, "groups whose replicas have the zones of their hosts as sites");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;
@@ -123,6 +126,18 @@ public enum Feature {
   public static Optional<String> refusalOfNames(Collection<NodeId> names, int clusterLevel) {
     return names.stream().filter(id -> !DOTTED_NAMES.isIn(clusterLevel) && id.name().contains("."))
         .findFirst().map(id -> DOTTED_NAMES.refusal("the dot in the name " + id));
+  }
+
+  /** The same for a change that gives the first member a site, or chooses the quorums sites. */
+  public static Optional<String> refusalOfSites(
+      Configuration before, Configuration wanted, int clusterLevel) {
+    return SITES.isIn(clusterLevel) || usesSites(before) || !usesSites(wanted) ? Optional.empty()
+        : Optional.of(SITES.refusal("a configuration with sites"));
+  }
+
+  private static boolean usesSites(Configuration configuration) {
+    return configuration.quorum().startsWith("sites:write=")
+        || configuration.members().stream().anyMatch(member -> member.site().isPresent());
   }
 
   /** The same for a level. Not for the result of a command, which all releases must word alike. */

@@ -3,8 +3,11 @@ package io.synod.api.host;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,11 +21,13 @@ import java.util.stream.Stream;
  *     joined the master, has space, and its replicas have caught up and vote. New replicas do not
  *     count, nor do those of a group that is broken at all its hosts
  * @param warnings what needs an operator although the asked host works, each with the next step
+ * @param stoppedByZone for each zone, how many groups would not serve if its hosts were lost now.
+ *     That of the master counts as one. Empty if no host has a zone
  */
 @MayGrow
 public record Overview(
     List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
-    List<String> problems, List<String> warnings) {
+    List<String> problems, List<String> warnings, SortedMap<String, Integer> stoppedByZone) {
   /** A host that needs longer for an overview is stuck: it does not wait so long for others. */
   public static final long ANSWER_SECONDS = 8;
 
@@ -32,12 +37,19 @@ public record Overview(
     this(hosts, groups, master, problems, List.of());
   }
 
+  /** An overview without zones. */
+  public Overview(List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
+      List<String> problems, List<String> warnings) {
+    this(hosts, groups, master, problems, warnings, new TreeMap<>());
+  }
+
   /** Copies the lists. */
   public Overview {
     hosts = List.copyOf(hosts);
     groups = List.copyOf(groups);
     problems = List.copyOf(problems);
     warnings = List.copyOf(warnings);
+    stoppedByZone = Collections.unmodifiableSortedMap(new TreeMap<>(stoppedByZone));
   }
 
   /** That of the asked host: its {@link #problems} and {@link #warnings}, each as one text. */

@@ -4,7 +4,10 @@ import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Shows what a change would do, without doing it.
@@ -41,17 +44,27 @@ public record ChangePlan(
    *     full or hanging disk; they count as failed
    * @param smallestLoss a smallest set of members whose failure stops progress
    * @param confirming the witnesses with which a node can continue after a restart
+   * @param sites what the loss of each {@linkplain io.synod.api.model.Member#site site} would mean,
+   *     in addition to the silent members. Sites such as {@code eu/a} are listed with their region
+   *     {@code eu}. Empty if the acceptors have no sites
    */
   @MayGrow
   public record FaultTolerance(
       Configuration configuration, int tolerates, List<NodeId> silent, List<NodeId> smallestLoss,
-      List<NodeId> confirming)
+      List<NodeId> confirming, SortedMap<String, SiteLoss> sites)
       implements Plan.Strength {
     /** Copies the lists. */
     public FaultTolerance {
       silent = List.copyOf(silent);
       smallestLoss = List.copyOf(smallestLoss);
       confirming = List.copyOf(confirming);
+      sites = Collections.unmodifiableSortedMap(new TreeMap<>(sites));
+    }
+
+    /** For a configuration without sites. */
+    public FaultTolerance(Configuration configuration, int tolerates, List<NodeId> silent,
+        List<NodeId> smallestLoss, List<NodeId> confirming) {
+      this(configuration, tolerates, silent, smallestLoss, confirming, new TreeMap<>());
     }
 
     /** For a configuration in which no witness confirms a restart. */
@@ -59,6 +72,29 @@ public record ChangePlan(
         Configuration configuration, int tolerates, List<NodeId> silent,
         List<NodeId> smallestLoss) {
       this(configuration, tolerates, silent, smallestLoss, List.of());
+    }
+  }
+
+  /** What the loss of all members in one site means, from the best to the worst. */
+  public enum SiteLoss {
+    /** The others elect a leader if they need one, and go on. */
+    CONTINUES("the service continues"),
+    /** The leader in office goes on, but no new one could be elected. */
+    NEEDS_LEADER("the service continues only while this leader lives"),
+    /** Nothing is decided until members are back, but each acknowledged command has a copy. */
+    STOPS("the service stops until members are back"),
+    /** The service stops, and acknowledged commands may be on no disk outside of that site. */
+    LOSES_COMMANDS("the service stops, and acknowledged commands can be lost with its disks");
+
+    private final String description;
+
+    SiteLoss(String description) {
+      this.description = description;
+    }
+
+    /** A clause for operators. Later releases may word it differently. */
+    public String description() {
+      return description;
     }
   }
 

@@ -7,8 +7,11 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What one node knows about the members. Only the leader receives reports of all members.
@@ -24,15 +27,28 @@ import java.util.Optional;
  * @param tolerance the further failures that the service survives, with the members that this node
  *     hears. While an era is pending, that of the weaker configuration. Empty at a node that is
  *     not in contact with the members, because it is an auxiliary or no member
+ * @param roundTrips what each replica has measured to the others, without their disks. Empty if
+ *     the acceptors have no sites, and in hosts
  */
 @MayGrow
 public record MembershipStatus(
     Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
     Optional<String> change, List<MemberStatus> memberStatuses,
-    Optional<ChangePlan.FaultTolerance> tolerance) {
-  /** Copies the list. */
+    Optional<ChangePlan.FaultTolerance> tolerance,
+    SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips) {
+  /** Copies the list and the outer map. */
   public MembershipStatus {
     memberStatuses = List.copyOf(memberStatuses);
+    roundTrips = Collections.unmodifiableSortedMap(new TreeMap<>(roundTrips));
+  }
+
+  /** A status without round trips. */
+  public MembershipStatus(
+      Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
+      Optional<String> change, List<MemberStatus> memberStatuses,
+      Optional<ChangePlan.FaultTolerance> tolerance) {
+    this(active, configuration, latestDecided, pending, change, memberStatuses, tolerance,
+        new TreeMap<>());
   }
 
   /** A status whose tolerance is unknown. */

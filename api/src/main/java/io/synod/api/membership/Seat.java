@@ -5,14 +5,20 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.SitePath;
 import io.synod.api.transport.PeerAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A member of a requested configuration: the node, its address and its role. */
+/**
+ * A member of a requested configuration: the node, its address and its role.
+ *
+ * @param acceptor as in {@link Member}: the address, followed by the site if there is one
+ */
 public record Seat(NodeId id, URI acceptor, Role role) {
   private static final Pattern PASSIVE = Pattern.compile("[a-z][a-z0-9+.-]*://|jdbc:");
 
@@ -30,7 +36,7 @@ public record Seat(NodeId id, URI acceptor, Role role) {
     return new Seat(id, URI.create("node://" + address), Role.ACCEPTOR);
   }
 
-  /** The current address and role of a member. */
+  /** The current address, site and role of a member. */
   public static Seat of(Member member) {
     return new Seat(member.id(), member.acceptor(), member.role());
   }
@@ -39,14 +45,18 @@ public record Seat(NodeId id, URI acceptor, Role role) {
    * Parses {@code id@host:port}, followed by {@code =learner}, {@code =auxiliary},
    * {@code =proposer} or {@code =acceptor} for another role than acceptor; or {@code id@scheme://…}
    * or {@code id@jdbc:…} for a passive acceptor, followed by {@code =auxiliary} if it votes only
-   * while a main acceptor does not answer. The message of the exception repeats the text.
+   * while a main acceptor does not answer. The {@linkplain Member#site site} may precede the id, as
+   * in {@code eu/n1@host:port}. The message of the exception repeats the text.
    */
   public static Seat parse(String text) {
     int at = text.indexOf('@');
     if (at <= 0) {
       throw new IllegalArgumentException("expected id@host:port but found '" + text + "'");
     }
-    if (PASSIVE.matcher(text.substring(at + 1)).lookingAt()) {
+    int slash = text.lastIndexOf('/', at);
+    if (slash >= 0) {
+      return parse(text.substring(slash + 1)).in(text.substring(0, slash));
+    } else if (PASSIVE.matcher(text.substring(at + 1)).lookingAt()) {
       return passive(NodeId.of(text.substring(0, at)), text.substring(at + 1));
     }
     int equals = text.indexOf('=', at);
@@ -80,6 +90,21 @@ public record Seat(NodeId id, URI acceptor, Role role) {
     return "node".equals(acceptor.getScheme());
   }
 
+  /** As {@link Member#site}. */
+  public Optional<String> site() {
+    return SitePath.of(acceptor);
+  }
+
+  /**
+   * The same node in that {@linkplain Member#site site}.
+   *
+   * @throws IllegalArgumentException unless the site is one or two names of up to 64 letters,
+   *     digits, '.', '-' or '_'
+   */
+  public Seat in(String site) {
+    return new Seat(id, SitePath.with(acceptor, site), role);
+  }
+
   /** The same node in another role. */
   public Seat as(Role other) {
     return new Seat(id, acceptor, other);
@@ -102,10 +127,11 @@ public record Seat(NodeId id, URI acceptor, Role role) {
 
   @Override
   public String toString() {
+    String name = SitePath.prefix(site()) + id;
     if (!isProcess()) {
-      return id + "@" + acceptor + (role == Role.AUXILIARY ? IDLE : "");
+      return name + "@" + SitePath.without(acceptor) + (role == Role.AUXILIARY ? IDLE : "");
     }
-    return id + "@" + acceptor.getAuthority()
+    return name + "@" + acceptor.getAuthority()
         + (role == Role.ACCEPTOR ? "" : "=" + role.name().toLowerCase(Locale.ROOT));
   }
 }

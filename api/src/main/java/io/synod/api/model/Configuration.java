@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The configuration of an era: its members, the name of the quorum system over its acceptors (such
@@ -196,14 +197,33 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
       if (!member.isReachable() || member.acceptor().toString().length() > MAX_TEXT_LENGTH) {
         return Optional.of(member.id() + " has no valid address host:port");
       }
-      NodeId other = byAddress.putIfAbsent(member.acceptor(), member.id());
+      NodeId other = byAddress.putIfAbsent(member.address(), member.id());
       if (other != null) {
         return Optional.of(other + " and " + member.id() + " have the same address "
             + member.displayAddress());
       }
     }
-    return members.stream().anyMatch(m -> m.role().leads()) ? Optional.empty()
+    return members.stream().anyMatch(m -> m.role().leads()) ? siteError()
         : Optional.of("no member could lead: none has the role acceptor or proposer");
+  }
+
+  /** Takes the most common depth for the right one, so that the error names the odd member. */
+  private Optional<String> siteError() {
+    List<Member> voters = members.stream().filter(m -> m.role().votes()).toList();
+    List<Integer> depths = voters.stream()
+        .map(m -> m.site().map(site -> SitePath.parts(site).size()).orElse(0)).toList();
+    int usual = Collections.frequency(depths, 2) > Collections.frequency(depths, 1) ? 2 : 1;
+    if (!depths.contains(usual)) {
+      return Optional.empty();
+    }
+    Member right = voters.get(depths.indexOf(usual));
+    String site = right.site().orElseThrow();
+    return IntStream.range(0, voters.size()).filter(i -> depths.get(i) != usual)
+        .mapToObj(voters::get).findFirst().map(odd -> odd.id() + " has "
+            + odd.site().map(its -> "the site " + its).orElse("no site") + ", but " + right.id()
+            + " has the site " + site + ". All acceptors need a site of the same depth, or none:"
+            + " write it before the name, as in " + site + "/" + odd.id() + "@"
+            + odd.displayAddress());
   }
 
   /** Whether the member with that id may lead. */
@@ -218,15 +238,15 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
   }
 
   /**
-   * Whether the two configurations have the same ids in the same roles, and the same quorum system.
-   * Addresses, stores and modes may differ.
+   * Whether the two configurations have the same ids in the same roles and sites, and the same
+   * quorum system. Addresses, stores and modes may differ.
    */
   public boolean sameQuorums(Configuration other) {
     return quorum.equals(other.quorum) && roles().equals(other.roles());
   }
 
-  private List<Map.Entry<NodeId, Role>> roles() {
-    return members.stream().map(m -> Map.entry(m.id(), m.role())).toList();
+  private List<List<Object>> roles() {
+    return members.stream().map(m -> List.<Object>of(m.id(), m.role(), m.site())).toList();
   }
 
   private List<Member> anyStores() {

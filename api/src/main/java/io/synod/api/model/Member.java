@@ -2,11 +2,15 @@ package io.synod.api.model;
 
 import java.net.URI;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * One member of a configuration. The address of its acceptor is a URI whose scheme names the kind
  * of acceptor: {@code node://host:port} is a process; every other scheme is a passive acceptor.
+ *
+ * @param acceptor the {@link #address}, followed by the {@link #site} if there is one. So a copy
+ *     that is made from the four components keeps the site
  */
 public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role) {
   private static final Pattern PASSWORD = Pattern.compile("(?i)(password=)[^;&]*");
@@ -35,10 +39,24 @@ public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role
     return isProcess(acceptor);
   }
 
+  /** Where the acceptor is reached: {@link #acceptor} without the site. */
+  public URI address() {
+    return SitePath.without(acceptor);
+  }
+
+  /**
+   * What can fail together with this member: one name, such as {@code eu}, or two with a slash
+   * between them, such as {@code eu/a}. Either all acceptors of a configuration have a site with
+   * equally many names, or none has one.
+   */
+  public Optional<String> site() {
+    return SitePath.of(acceptor);
+  }
+
   /** The address, without any password in it. */
   public String displayAddress() {
     return isProcess() ? acceptor.getAuthority()
-        : PASSWORD.matcher(acceptor.toString()).replaceAll("$1***");
+        : PASSWORD.matcher(address().toString()).replaceAll("$1***");
   }
 
   /**

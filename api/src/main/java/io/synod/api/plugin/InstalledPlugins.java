@@ -89,6 +89,13 @@ public final class InstalledPlugins {
     ShippedPlugins.CLASSES.stream()
         .filter(name -> !loaded.containsKey(name) && !tried.containsKey(name))
         .forEach(name -> ShippedPlugins.create(name, loader).ifPresent(usable::add));
+    if (usable.stream().filter(InstalledPlugins::isNamedSites).count() > 1) {
+      usable.removeIf(plugin -> plugin.getClass().getName().equals(ShippedPlugins.SITES));
+    }
+  }
+
+  private static boolean isNamedSites(Plugin plugin) {
+    return plugin instanceof Plugins.Quorum && "sites".equals(plugin.name());
   }
 
   private void admit(String name, Plugin plugin) {

@@ -8,6 +8,8 @@ import java.util.Optional;
  * in files of the same name, of which a fat jar often keeps only one.
  */
 public final class ShippedPlugins {
+  /** Its name was free in earlier releases, so a user's plugin with that name takes its place. */
+  static final String SITES = "io.synod.quorum.SitesPlugin";
   /** Whole names, which a tool that relocates the classes changes, too. */
   public static final List<String> CLASSES = List.of(
       "io.synod.broadcast.PipelinedBroadcastPlugin",
@@ -27,6 +29,7 @@ public final class ShippedPlugins {
       "io.synod.quorum.CheapPlugin",
       "io.synod.quorum.GridPlugin",
       "io.synod.quorum.ExplicitPlugin",
+      SITES,
       "io.synod.quorum.DisklessPlugin",
       "io.synod.register.StableRegisterPlugin",
       "io.synod.register.VolatileRegisterPlugin",

@@ -11,6 +11,7 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +69,55 @@ class HostsTest {
     hosts.assertCountTo(2, groups);
     hosts.stop(1);
     hosts.assertCountTo(3, groups.subList(0, 2));
+  }
+
+  private void startInZones(String... zones) throws Exception {
+    for (int i = 0; i < zones.length; i++) {
+      hosts.keys.put("synod.host.zone", zones[i]);
+      hosts.start(i + 1);
+    }
+  }
+
+  private List<String> sitesOf(String group) {
+    return CounterHosts.join(hosts.replica(group).status()).configuration().members().stream()
+        .map(member -> member.site().orElse("none") + " " + member.id().name().split("-", 2)[1])
+        .sorted().toList();
+  }
+
+  @Test
+  @Tag("slow")
+  void aGroupWithARuleHasTheZonesAsSitesAndMovesWithinThem() throws Exception {
+    startInZones("a", "b", "c");
+    List<String> groups = hosts.create("multi-paxos+sites:write=2/1", "multi-paxos");
+    hosts.assertCountTo(1, groups);
+    assertThat(sitesOf("g0")).containsExactly("a n1", "b n2", "c n3");
+    assertThat(sitesOf("g1")).containsExactly("none n1", "none n2", "none n3");
+    CounterHosts.join(
+        hosts.any().change(HostChange.Configure.of("g1").quorum("sites:write=b/1+2/1")));
+    await().atMost(CounterHosts.PATIENCE).until(() -> sitesOf("g1").equals(sitesOf("g0")));
+    hosts.until(all -> all.stoppedByZone().equals(Map.of("a", 0, "b", 1, "c", 0)));
+
+    hosts.keys.put("synod.host.zone", "c");
+    hosts.start(4);
+    hosts.until(all -> all.countHosts(HostInfo::live) == 4);
+    assertThatThrownBy(() -> CounterHosts.join(hosts.any().change(
+        new HostChange.Move("g0", CounterHosts.name(2), CounterHosts.name(4)))))
+        .hasMessageContaining("must be in the zone b");
+    CounterHosts.join(hosts.any().change(new HostChange.Drain(CounterHosts.name(3))));
+    hosts.untilAll(group -> CounterHosts.isWhole(group)
+        && !group.info().hosts().contains(CounterHosts.name(3)));
+    hosts.stop(1, 2, 3, 4);
+    startInZones("a", "b", "c", "c");
+    hosts.assertCountTo(2, groups);
+    assertThat(sitesOf("g0")).containsExactly("a n1", "b n2", "c n4");
+  }
+
+  @Test
+  @Tag("slow")
+  void aRuleNeedsHostsWithZones() throws Exception {
+    hosts.start(1, 2, 3);
+    assertThatThrownBy(() -> hosts.create("multi-paxos+sites:write=2/1"))
+        .hasMessageContaining("synod.host.zone");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.harness.ThisJvm;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
@@ -34,6 +35,7 @@ class UpgradeTest {
   private static final String OF_LEVEL_3 = "a43e2825";
   private static final String OF_LEVEL_4 = "16f201c7";
   private static final String OF_LEVEL_5 = "8ba12e97";
+  private static final String OF_LEVEL_6 = "e2ad90da";
   private static final Map<String, String> VERTICAL_ON_DISK =
       Map.of("synod.kv.shard-variant", "vertical-paxos", "synod.kv.state", "disk");
   private static final int CLIENTS = 4;
@@ -95,6 +97,30 @@ class UpgradeTest {
       master.launch(0, alone).awaitReady();
       upgrade.restartFirstNode();
       upgrade.end();
+    }
+  }
+
+  @Test
+  void aClusterGetsSitesUnderLoadOnceItsUpgradeIsFinal() throws IOException {
+    try (Cluster cluster = new Cluster(directory, Map.of())) {
+      List<Integer> all = cluster.members();
+      all.forEach(i -> cluster.launchRelease(i, PreviousRelease.classPath(OF_LEVEL_6), Map.of()));
+      all.forEach(i -> cluster.node(i).awaitReady());
+      List<String> seats = all.stream().map(i -> "s" + i + "/" + cluster.seats(i)).toList();
+      try (Incrementers load = new Incrementers(cluster, "sites", CLIENTS)) {
+        load.awaitMore();
+        all.forEach(i -> load.during(() -> cluster.start(i)));
+        assertThat(ThisJvm.synod("members", "--server", cluster.admin(0), "set",
+            String.join(",", seats)).err()).contains("a configuration with sites needs level 7");
+
+        await().atMost(ChildProcess.TIMEOUT).until(
+            () -> ThisJvm.synod("upgrade", "finalize", "--server", cluster.admin(0)).exit() == 0);
+        load.during(() -> cluster.setWhenAvailable("sites:write=2/1", seats.stream(), Stream.of()));
+        load.during(() -> cluster.start(0));
+        load.endAndCheck();
+      }
+      assertThat(cluster.status(0).path("members").findValuesAsText("site"))
+          .containsExactly("s0", "s1", "s2");
     }
   }
 

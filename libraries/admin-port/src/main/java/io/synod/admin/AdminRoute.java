@@ -27,7 +27,9 @@ public enum AdminRoute {
       "200 if this host, or that of `?host=h2`, may be stopped now; otherwise 409 with the `groups`"
           + " that forbid it"),
 
-  HOSTS(Scope.HOSTS, Form.GET, "/hosts", "all `hosts`, and the placement service (`master`)"),
+  HOSTS(Scope.HOSTS, Form.GET, "/hosts",
+      "all `hosts`, the placement service (`master`), and how many groups each of the `zones`"
+          + " `stops`"),
   GROUPS(Scope.HOSTS, Form.GET, "/groups",
       "a [page](#hosts) of `groups`, and the number that are `matching`"),
   GRID(Scope.HOSTS, Form.GET, "/grid", "for the dashboard: `cells`, with a letter for each group"),

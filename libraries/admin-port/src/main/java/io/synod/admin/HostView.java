@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The cluster as one host has seen it at one moment, and its fields in JSON. Immutable. */
@@ -85,6 +86,9 @@ final class HostView {
     fields.put("host", self.name());
     fields.put("hosts", overview.hosts().stream().map(this::host).toList());
     fields.put("master", overview.master().map(HostView::group).orElse(null));
+    fields.put("zones", overview.stoppedByZone().entrySet().stream()
+        .map(zone -> new TreeMap<>(Map.of("zone", zone.getKey(), "stops", zone.getValue())))
+        .toList());
     return fields;
   }
 

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Writes members, changes and plans as JSON fields; {@code members[]} is the same in all answers.
@@ -43,6 +45,11 @@ final class MembersJson {
     fields.putAll(tolerance(status));
     fields.put("others", others(node, status));
     fields.put("change", status.change().orElse(null));
+    List<Map<String, Object>> trips = new ArrayList<>();
+    status.roundTrips().forEach((from, measured) -> measured.forEach((to, time) -> trips.add(
+        new TreeMap<>(Map.of("from", from.name(), "to", to.name(),
+            "micros", TimeUnit.NANOSECONDS.toMicros(time.toNanos()))))));
+    fields.put("roundTrips", trips);
     return fields;
   }
 
@@ -52,7 +59,14 @@ final class MembersJson {
     Optional<ChangePlan.FaultTolerance> known = status.tolerance();
     fields.put("tolerates", known.map(ChangePlan.FaultTolerance::tolerates).orElse(null));
     fields.put("smallestLoss", known.map(now -> names(now.smallestLoss())).orElse(null));
+    fields.put("sites", known.map(MembersJson::sites).orElse(List.of()));
     return fields;
+  }
+
+  private static List<Map<String, Object>> sites(ChangePlan.FaultTolerance tolerance) {
+    return tolerance.sites().entrySet().stream().<Map<String, Object>>map(site -> new TreeMap<>(
+        Map.of("site", site.getKey(), "effect", site.getValue().description(),
+            "loss", site.getValue().name().toLowerCase(Locale.ROOT).replace('_', '-')))).toList();
   }
 
   static Map<String, Object> active(ChangeOutcome.Active active, long millis) {
@@ -88,6 +102,7 @@ final class MembersJson {
     fields.put("silent", names(tolerance.silent()));
     fields.put("smallestLoss", names(tolerance.smallestLoss()));
     fields.put("failures", FailureCases.of(tolerance));
+    fields.put("sites", sites(tolerance));
     return fields;
   }
 
@@ -118,7 +133,8 @@ final class MembersJson {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", member.id().name());
     fields.put("role", member.role().name().toLowerCase(Locale.ROOT));
-    fields.put("address", member.acceptor().toString());
+    fields.put("address", member.address().toString());
+    fields.put("site", member.site().orElse(null));
     fields.put("incarnation", member.incarnation().toString());
     return fields;
   }

@@ -17,6 +17,8 @@
 
   const address = member => member.address.replace(/^.*:\/\//, '');
 
+  const name = member => member.site ? member.site + '/' + member.id : member.id;
+
   const lacksVote = member =>
     !member.votes && member.role !== 'proposer' && member.role !== 'learner';
 
@@ -43,7 +45,7 @@
           `Start ${id}. If it runs, look at the end of its log and at its network.`);
     } else if (lacksVote(member)) {
       return problem('bad', 'its store has no vote', id + ' has no vote',
-        `Replace member ${id} by ${id}@${address(member)}, which gives its store a vote.`);
+        `Replace member ${id} by ${name(member)}@${address(member)}, which gives its store a vote.`);
     } else if (id === node && status.localProblem) {
       return {kind: 'bad', state: 'reaches no quorum'};
     } else if (member.disk === 'full') {
@@ -86,11 +88,11 @@
 
   const showMembers = members => byId('members').replaceChildren(...members.map(each => {
     const card = make('article', '', each.verdict.kind);
-    const name = make('h3', each.member.id);
+    const title = make('h3', name(each.member));
     if (each.member.leader) {
-      name.append(make('span', 'leader'));
+      title.append(make('span', 'leader'));
     }
-    card.append(name, make('strong', each.verdict.state), make('small', address(each.member)));
+    card.append(title, make('strong', each.verdict.state), make('small', address(each.member)));
     if (each.member.role !== 'acceptor') {
       card.append(make('small', each.member.role));
     }
@@ -99,6 +101,14 @@
       card.append(make('small', `storage ${storage}, election ${election}`),
         make('small', `transport ${transport}, TLS ${tls}`), make('small', 'release ' + release));
     }
+    return card;
+  }));
+
+  const showSites = sites => byId('sites').replaceChildren(...sites.map(each => {
+    const card = make('article', '',
+      each.loss === 'continues' ? 'good' : each.loss === 'needs-leader' ? 'warn' : 'bad');
+    card.append(make('h3', 'Site ' + each.site), make('small', 'If it is lost now,'),
+      make('strong', each.effect));
     return card;
   }));
 
@@ -146,6 +156,7 @@
       member => ({member: member, verdict: judge(member, state.status)}));
     showHealth(state, members);
     showMembers(members);
+    showSites(state.members.sites);
     showCharts();
     const ids = members.map(each => each.member.id);
     if (ids.join() !== Array.from(byId('id').options).map(each => each.value).join()) {
@@ -176,7 +187,7 @@
     return body;
   };
 
-  const strength = (title, part) => make('p', `${title}: ${part.members.map(each => each.id)
+  const strength = (title, part) => make('p', `${title}: ${part.members.map(name)
     .join(', ')}; ${part.tolerates === 1 ? '1 more failure is' : part.tolerates
       + ' more failures are'} tolerated`);
 

@@ -7,6 +7,7 @@ import io.synod.api.message.StoreCheckMessage.SettingsEqual;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.SitePath;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.retransmission.Retransmission;
@@ -53,8 +54,9 @@ final class AbdSettingsCheck {
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::tellUnconfirmed);
     Configuration members = context.initialConfiguration();
-    own.put(MEMBERS,
-        members.ids().stream().map(NodeId::name).collect(Collectors.joining(",")));
+    own.put(MEMBERS, members.members().stream()
+        .map(member -> SitePath.prefix(member.site()) + member.id())
+        .collect(Collectors.joining(",")));
     own.put(QUORUM, members.quorum());
     own.put(AbdSettings.WRITER.key(), context.settings().get(AbdSettings.WRITER));
   }

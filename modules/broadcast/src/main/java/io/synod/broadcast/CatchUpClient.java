@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +49,7 @@ final class CatchUpClient {
   private final Supplier<InstanceId> decided;
   private final BiConsumer<InstanceId, Runnable> prepare;
   private final BiConsumer<InstanceId, Runnable> install;
+  private final Function<NodeId, List<NodeId>> nearer;
   private final Retransmission resend;
   private final Map<NodeId, InstanceId> peers = new TreeMap<>();
   private InstanceId target = InstanceId.NONE;
@@ -97,10 +99,13 @@ final class CatchUpClient {
    * @param decided the instance after which it wants values
    * @param prepare says when a snapshot that has arrived may be committed
    * @param install goes on from a snapshot, and says when that is done
+   * @param nearer the replicas that are nearer than a peer, the nearest first
    */
   CatchUpClient(
       NodeContext context, Snapshots snapshots, int maxBytes, Supplier<InstanceId> decided,
-      BiConsumer<InstanceId, Runnable> prepare, BiConsumer<InstanceId, Runnable> install) {
+      BiConsumer<InstanceId, Runnable> prepare, BiConsumer<InstanceId, Runnable> install,
+      Function<NodeId, List<NodeId>> nearer) {
+    this.nearer = nearer;
     this.prepare = prepare;
     this.context = context;
     this.snapshots = snapshots;
@@ -316,13 +321,23 @@ final class CatchUpClient {
       return;
     }
     resend.answered();
-    if (receiving == null || !receiving.isOf(from, offer.last())
+    Optional<NodeId> better = nearerSource(from, offer.last());
+    if (better.isPresent()) {
+      ask(better);
+    } else if (receiving == null || !receiving.isOf(from, offer.last())
         || receiving.length != offer.length()) {
       begin(from, offer);
     } else if (receiving.next == Chunk.LATE) {
       receiving.flow.startAgain();
       fetch();
     }
+  }
+
+  /** Each gets one chance, also if it has not reported yet. A copy that has begun goes on. */
+  private Optional<NodeId> nearerSource(NodeId offering, InstanceId last) {
+    return receiving != null || wantsOnlySnapshot() || earlierSource().isPresent()
+        ? Optional.empty() : nearer.apply(offering).stream().filter(
+            peer -> !isAsked(peer) && !peers.getOrDefault(peer, last).before(last)).findFirst();
   }
 
   private void begin(NodeId from, SnapshotOffer offer) {

@@ -122,7 +122,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.marks = new AcceptedMarks(queue, event -> events.accept(event));
     int catchUpBytes = Math.toIntExact(settings.get(BroadcastSettings.CATCH_UP_BYTES));
     this.catchUp = new CatchUpClient(context, snapshots, catchUpBytes, learner::wantsAfter,
-        (last, then) -> receiver.prepare(last, then), this::install);
+        (last, then) -> receiver.prepare(last, then), this::install,
+        new Neighbours(context.self(), context.initialConfiguration(),
+            configurations::activeConfiguration)::nearerThan);
     this.server = new CatchUpServer(
         context, snapshots, learner.log(), learner::journal, this::highestDecidedBallot,
         catchUpBytes);

@@ -34,9 +34,10 @@ class CatchUpClientTest {
   private final FakeSnapshots snapshots = new FakeSnapshots();
   private final List<InstanceId> installed = new ArrayList<>();
   private InstanceId decided = InstanceId.NONE;
+  private List<NodeId> near = List.of();
   private final CatchUpClient catchUp = new CatchUpClient(
       harness.context(Settings.DEFAULTS), snapshots, MAX, () -> decided,
-      (last, then) -> then.run(), this::install);
+      (last, then) -> then.run(), this::install, peer -> peer.equals(N3) ? List.of() : near);
 
   private void install(InstanceId last, Runnable then) {
     installed.add(last);
@@ -65,6 +66,26 @@ class CatchUpClientTest {
 
   private void chunk(NodeId from, long last, long offset, int size) {
     catchUp.onChunk(from, new SnapshotChunk(at(last), 250, offset, new byte[size]));
+  }
+
+  @Test
+  void aSnapshotComesFromTheOwnSiteIfAReplicaThereAnswers() {
+    near = List.of(N3);
+    catchUp.behind(at(9), Optional.of(N2));
+    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    catchUp.onOffer(N3, new SnapshotOffer(MINE, at(8), 250));
+    assertThat(harness.takeSent()).containsExactly(asks(N2, 1), asks(N3, 1), fetches(N3, 8, 0));
+  }
+
+  @Test
+  void aSnapshotComesFromAnotherSiteIfTheOwnOneIsSilent() {
+    near = List.of(N3);
+    catchUp.behind(at(9), Optional.of(N2));
+    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    harness.advance(150);
+    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    assertThat(harness.takeSent())
+        .containsExactly(asks(N2, 1), asks(N3, 1), asks(N2, 1), fetches(N2, 9, 0));
   }
 
   /** Behind by 9, with n2 asked and its snapshot as of 9 begun. */

@@ -21,6 +21,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
+import io.synod.host.directory.Zones;
 import io.synod.host.replica.Condition;
 import io.synod.node.SuccessorTokens;
 import io.synod.peers.timing.Durations;
@@ -94,22 +95,39 @@ public final class Administration {
 
   public void create(NewGroup group, Request<GroupId> request) {
     String name = group.spec().name();
-    begin(request, job -> job.when(() -> hasHostsFor(group) && !level.isRising(),
+    begin(request, job -> job.when(
+        () -> hasHostsFor(group.spec(), group.restored()) && !level.isRising(),
         () -> job.order(order(group), () -> entries.group(name).ifPresentOrElse(
             created -> awaitLeader(job, created.id()),
             () -> job.failed(new IllegalStateException(name + " was deleted meanwhile"))))));
   }
 
+  /** The zones that such a group could have, once the hosts for it are there. */
+  public void zones(GroupSpec spec, Request<Zones> request) {
+    begin(request, job -> job.when(() -> hasHostsFor(spec, false), () -> job.done(zones())));
+  }
+
+  public Zones zones() {
+    return Zones.of(entries, hosts.get().live());
+  }
+
+  private Shape readable(Shape shape) {
+    if (shape.hasSites() && !entries.has(Feature.GROUP_SITES)) {
+      throw new IllegalArgumentException(Feature.GROUP_SITES.refusal("a group with sites"));
+    }
+    return shape;
+  }
+
   /** Just after a start, hosts that are about to register must not be left out. */
-  private boolean hasHostsFor(NewGroup group) {
+  private boolean hasHostsFor(GroupSpec spec, boolean restored) {
     List<HostEntry> known = entries.hosts();
     Set<NodeId> live = hosts.get().live();
-    if (group.restored() && known.stream().map(HostEntry::name)
+    if (restored && known.stream().map(HostEntry::name)
         .anyMatch(host -> !live.contains(host) && !peers.downFor(GATHER_NANOS).contains(host))) {
       return false; // a restore keeps new hosts so busy that one may seem to be down for a moment
     }
     return context.clock().nanos() - startedAt >= GATHER_NANOS
-        || known.size() >= Math.max(context.founders().size(), group.spec().copies())
+        || known.size() >= Math.max(context.founders().size(), spec.copies())
         && known.stream().map(HostEntry::name).collect(Collectors.toCollection(TreeSet::new))
             .equals(live);
   }
@@ -135,7 +153,7 @@ public final class Administration {
     }
     Shape full = exists.isEmpty() && entries.has(Feature.GROWING_GROUPS)
         ? group.shapes().of(GroupSpec.MAX_COPIES, true) : shape;
-    return new Order.Create(spec.name(), full, first, live,
+    return new Order.Create(spec.name(), readable(full), first, live,
         group.token(), group.restored(), tokenFloor(group),
         full.roles().size() - shape.roles().size());
   }
@@ -228,7 +246,8 @@ public final class Administration {
       throw new IllegalArgumentException(
           Feature.REGISTER_SWAPS.refusal("changing the register of a group"));
     }
-    return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(), wanted.shape(),
+    return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(),
+        readable(wanted.shape()),
         HostChoice.offered(entries, hosts.get(), keptFor(wanted), wanted.shape()),
         wanted.durable());
   }

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -86,6 +89,18 @@ final class GroupReports {
 
   boolean serves(GroupEntry group) {
     return judge.serves(group, entries, this::works) || dependsOnLeader(group, this::of);
+  }
+
+  /** How many groups could not elect a leader and serve without the hosts of each zone. */
+  SortedMap<String, Integer> stoppedByZone() {
+    SortedMap<String, Set<NodeId>> zones = new TreeMap<>();
+    entries.hosts().stream().filter(host -> !host.profile().zone().isEmpty()).forEach(host ->
+        zones.computeIfAbsent(host.profile().zone(), any -> new TreeSet<>()).add(host.name()));
+    SortedMap<String, Integer> stopped = new TreeMap<>();
+    zones.forEach((zone, lost) -> stopped.put(zone, (int) entries.groups().stream()
+        .filter(group -> !judge.serves(
+            group, entries, copy -> !lost.contains(copy.host()) && works(copy))).count()));
+    return stopped;
   }
 
   private boolean servesAnywhere(GroupEntry group) {

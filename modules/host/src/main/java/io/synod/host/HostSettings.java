@@ -8,7 +8,7 @@ import java.util.List;
 public final class HostSettings {
   public static final Setting<String> ZONE = Setting.text("synod.host.zone", "",
       "what can fail together with this host, such as a rack; the placement service spreads each"
-          + " group over the zones");
+          + " group over the zones, which are the sites of its quorums");
 
   public static final Setting<String> ADDRESS = Setting.text("synod.host.address", "",
       "host:port at which the other hosts and the clients reach this one; default: its address in"

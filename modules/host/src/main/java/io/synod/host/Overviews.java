@@ -91,7 +91,8 @@ final class Overviews {
     return () -> new Overview(hosts,
         seen.groups().stream().filter(group -> !group.isMaster()).map(all::status).toList(),
         seen.group(GroupEntry.MASTER.name()).map(all::status),
-        problems.isEmpty() ? own.problem().stream().toList() : problems, warnings);
+        problems.isEmpty() ? own.problem().stream().toList() : problems, warnings,
+        all.stoppedByZone());
   }
 
   private static Map<Long, ReplicaReport> read(DataInputStream in) throws IOException {

@@ -11,6 +11,7 @@ import io.synod.peers.fitness.Unfit;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
 import io.synod.reconfig.goal.Roster;
 import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.apply.GoalUpdate;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class GoalRequests {
 
   /** As {@code Membership.want}. */
   public void want(MemberGoal goal, Runnable then, Consumer<RuntimeException> failed) {
-    Optional<String> error = goal.validationError();
+    Optional<String> error = goal.validationError().or(() -> forgottenSite(goal));
     if (error.isPresent()) {
       failed.accept(new IllegalArgumentException(error.get()));
     } else if (!keepsReplica()) {
@@ -46,6 +47,16 @@ public final class GoalRequests {
     } else {
       log.set(goal, then, why -> failed.accept(new IllegalStateException(why)));
     }
+  }
+
+  /** Such a candidate could never get a vote. A member keeps its site, whatever the goal says. */
+  private Optional<String> forgottenSite(MemberGoal goal) {
+    Configuration active = members.active();
+    return !SiteTolerance.hasSites(active) ? Optional.empty() : goal.candidates().stream()
+        .filter(seat -> seat.role().votes() && seat.site().isEmpty()
+            && active.member(seat.id()).isEmpty())
+        .findFirst().map(seat -> "the acceptors have sites, but the candidate " + seat.id()
+            + " has none: write it before the name, as in " + seat.in("eu"));
   }
 
   public MemberGoal.Progress progress() {

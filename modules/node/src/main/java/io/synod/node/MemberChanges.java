@@ -18,6 +18,7 @@ import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.status.Diagnosis;
 import io.synod.node.status.MemberView;
+import io.synod.node.status.PeerRoundTrips;
 import io.synod.node.status.StatusParts;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
@@ -31,6 +32,7 @@ import io.synod.reconfig.change.ReconfigurationServer;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.Replica;
 import io.synod.replication.apply.GoalUpdate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,6 +57,7 @@ public final class MemberChanges {
   private final GoalRequests goal;
   private final Replica replica;
   private final Diagnosis diagnosis;
+  private final Optional<PeerRoundTrips> roundTrips;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
       SettingsAgreement settings, StatusParts health, LayerEventQueue events, NodeServices node) {
@@ -65,6 +68,7 @@ public final class MemberChanges {
     this.members = health.members();
     this.replica = replication.replica();
     this.diagnosis = health.diagnosis();
+    this.roundTrips = replication.roundTrips();
     this.comparison = node.comparison();
     Formats formats = replication.formats();
     this.inspection = new MemberInspection(context, settings.rules(), peers.eras(), formats);
@@ -223,7 +227,8 @@ public final class MemberChanges {
             peers.notices().changes().stream()
                 .map(other -> other.change().what() + " (requested at " + other.asked() + ")"))
         .findFirst().or(coordinator::doing);
-    return members.status(change, coordinator.concerned());
+    return members.status(change, coordinator.concerned(),
+        roundTrips.map(PeerRoundTrips::all).orElse(Collections.emptySortedMap()));
   }
 
   /** Whether the store of that node has a vote in the active configuration. */

@@ -47,6 +47,7 @@ import io.synod.node.peers.Peers;
 import io.synod.node.plugin.PluginHost;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.status.PassiveFailures;
+import io.synod.node.status.PeerRoundTrips;
 import io.synod.node.status.StatusParts;
 import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
@@ -115,7 +116,7 @@ public final class NodeCore implements MessageHandler {
     health = new StatusParts(layers, replica, replication.checks(), store, peers, settings,
         around.passives(), around.inHost().isPresent());
     leadership = new Leadership(layers, plugins, peers, health.members(), replica.reports(),
-        () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
+        () -> store.status() instanceof StoreStatus.Voting, questions::isBusy, settings.rules());
     members = new MemberChanges(layers, replication, peers, store, settings, health, events,
         new NodeServices(health.members(), leadership, replication.checks(),
             id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id))));
@@ -349,6 +350,7 @@ public final class NodeCore implements MessageHandler {
     store.cluster().check();
     settings.check();
     replication.checks().check();
+    replication.roundTrips().ifPresent(PeerRoundTrips::tell);
     supply.check();
     health.diagnosis().check();
     members.reviewRefusal();

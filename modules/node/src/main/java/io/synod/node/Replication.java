@@ -24,6 +24,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.replication.Limits;
 import io.synod.node.peers.OwnSpace;
+import io.synod.node.status.PeerRoundTrips;
 import io.synod.node.time.LogTime;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.rules.Suspension;
@@ -70,6 +71,7 @@ public final class Replication {
   private final PeerFormats formats;
   private final LogFormatUpgrade upgrade;
   private final LogTime time;
+  private final Optional<PeerRoundTrips> roundTrips;
   private final ForwardedDeletions deletions;
   private final OpenWorkQuery openWork;
 
@@ -104,6 +106,10 @@ public final class Replication {
     this.upgrade = new LogFormatUpgrade(context, layers.configurations()::eras, broadcast,
         new OwnLog(replica, layers), formats, around.inHost().map(InHost::level));
     this.time = new LogTime(layers, machine, replica::timeMillis, node::hasLostStore);
+    // In a host they would keep idle groups awake.
+    this.roundTrips = around.inHost().isPresent() ? Optional.empty()
+        : Optional.of(new PeerRoundTrips(context.self(),
+            layers.configurations()::activeConfiguration, time::roundTrips, plugins));
     around.inHost().ifPresent(any -> replica.goal().belongsToGroup());
     layers.broadcast().timeFrom(time);
     layers.broadcast().keepLogWhile(replica::waitsForSkip);
@@ -278,6 +284,10 @@ public final class Replication {
 
   PeerFormats formats() {
     return formats;
+  }
+
+  Optional<PeerRoundTrips> roundTrips() {
+    return roundTrips;
   }
 
   LogTime time() {

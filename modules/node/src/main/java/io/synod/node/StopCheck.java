@@ -79,13 +79,20 @@ final class StopCheck {
       serving.unfit().forEach(unfit::putIfAbsent);
       unfit.remove(leaving);
     }
-    if (isServed && tolerance.survives(failed)) {
+    boolean goesOn = isServed && tolerance.survives(failed);
+    List<String> sites = !goesOn || isIdle(tolerance) ? List.of()
+        : tolerance.sites().keptByWaiting(leaving, unfit.keySet());
+    if (goesOn && sites.isEmpty()) {
       checkMaster(active, failed);
     } else if (!tolerance.survives(Collections.singleton(leaving))) {
       then.accept(Optional.of(whyIndispensable(active)));
     } else if (context.clock().nanos() - begin < GIVE_UP_NANOS) {
       unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
       TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
+    } else if (goesOn) {
+      then.accept(Optional.of("without it, the loss of the site " + String.join(" or ", sites)
+          + " would stop the service, because " + Unfit.describe(unfit)
+          + ". Wait for them, or repair them first"));
     } else if (isServed && leaderGoesOn(tolerance, failed)) {
       then.accept(isIdle(tolerance) ? Optional.empty() : Optional.of("no new leader could be"
           + " elected without it, because " + Unfit.describe(unfit) + ". Repair them first"));

@@ -17,8 +17,10 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.SitePath;
 import io.synod.api.model.Value;
 import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.MergedBlocks;
@@ -451,7 +453,8 @@ public final class PassiveAcceptorProxy {
     if (!first.equals(context.incarnation()) && !named) {
       node.log().warn("passive acceptor " + passive + " has a new store, " + context.incarnation()
           + ", not " + first + ": it has no vote until this command gives it one: synod members"
-          + " replace " + passive + " " + passive + "@ADDRESS");
+          + " replace " + passive + " " + SitePath.prefix(configurations.activeConfiguration()
+              .member(passive).flatMap(Member::site)) + passive + "@ADDRESS");
     }
   }
 

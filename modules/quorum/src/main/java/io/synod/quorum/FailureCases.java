@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Describes what each kind of failure does to a configuration with auxiliaries, where
- * the number of tolerated failures does not say enough. Pure.
+ * Describes what each kind of failure does to a configuration with auxiliaries or sites, where the
+ * number of tolerated failures does not say enough. Pure.
  */
 public final class FailureCases {
   private final String mainAcceptors;
@@ -67,10 +67,17 @@ public final class FailureCases {
   }
 
   /**
-   * The same for a judged configuration. Empty also if auxiliaries that answer do not help, as with
-   * a fixed leader.
+   * The same for a judged configuration, and then the loss of each of its sites. Nothing about
+   * auxiliaries that answer but do not help, as with a fixed leader.
    */
   public static List<FailureCase> of(ChangePlan.FaultTolerance tolerance) {
+    List<FailureCase> cases = new ArrayList<>(withAuxiliaries(tolerance));
+    tolerance.sites().forEach((site, loss) ->
+        cases.add(new FailureCase("the site " + site + " is lost", loss.description())));
+    return cases;
+  }
+
+  private static List<FailureCase> withAuxiliaries(ChangePlan.FaultTolerance tolerance) {
     Configuration judged = tolerance.configuration();
     boolean shouldHelp = !tolerance.silent().containsAll(judged.auxiliaries())
         && judged.acceptors().size() - judged.auxiliaries().size() > 1;

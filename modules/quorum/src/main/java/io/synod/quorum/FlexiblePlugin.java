@@ -72,7 +72,7 @@ public final class FlexiblePlugin implements Plugins.Quorum {
     read = read == 0 ? size + 1 - write : read;
     write = write == 0 ? size + 1 - read : write;
     String keys = READ.key() + " = " + read + " and " + WRITE.key() + " = " + write;
-    return CountedQuorumFactory.create(acceptors, read, write, keys);
+    return ThresholdQuorums.counted(acceptors, read, write, keys);
   }
 
   private int within(int size, Setting<Integer> setting, Settings settings) {

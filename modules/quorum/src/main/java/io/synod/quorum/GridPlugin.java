@@ -7,6 +7,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The quorums {@code grid}: the acceptors form rows of nearly equal length, filled in the order of
@@ -63,7 +64,12 @@ public final class GridPlugin implements Plugins.Quorum {
       throw new IllegalArgumentException(ROWS.key() + " = " + rows + ", but there are only "
           + acceptors.size() + " acceptors");
     }
-    // A read quorum has a member in every row, so it intersects every whole row.
-    return new GridQuorums(acceptors, rows);
+    return ThresholdQuorums.writing(acceptors, Threshold.ofParts(1, IntStream.range(0, rows)
+        .mapToObj(row -> whole(row * acceptors.size() / rows, (row + 1) * acceptors.size() / rows))
+        .toList()));
+  }
+
+  private static Threshold whole(int from, int to) {
+    return Threshold.ofAcceptors(to - from, IntStream.range(from, to));
   }
 }

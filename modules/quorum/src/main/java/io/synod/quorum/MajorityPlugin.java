@@ -24,7 +24,6 @@ public final class MajorityPlugin implements Plugins.Quorum {
   @Override
   public QuorumSystem create(List<NodeId> acceptors, Settings settings) {
     int majority = acceptors.size() / 2 + 1;
-    return CountedQuorumFactory.create(acceptors, majority, majority, slot().key() + " = "
-        + name());
+    return ThresholdQuorums.counted(acceptors, majority, majority);
   }
 }

@@ -24,7 +24,6 @@ public final class WriteAllPlugin implements Plugins.Quorum {
 
   @Override
   public QuorumSystem create(List<NodeId> acceptors, Settings settings) {
-    return CountedQuorumFactory.create(acceptors, 1, acceptors.size(), slot().key() + " = "
-        + name());
+    return ThresholdQuorums.counted(acceptors, 1, acceptors.size());
   }
 }

@@ -23,7 +23,7 @@ class IntersectionCheckTest {
     for (int n = 1; n <= 7; n++) {
       for (int read = 1; read <= n; read++) {
         for (int write = 1; write <= n; write++) {
-          QuorumSystem system = new CountedQuorums(ReferenceQuorums.ids(n), read, write);
+          QuorumSystem system = ThresholdQuorums.counted(ReferenceQuorums.ids(n), read, write);
           Optional<DisjointPair> pair = IntersectionCheck.find(system);
           assertThat(pair.isEmpty()).as("%s", system).isEqualTo(read + write > n);
           pair.ifPresent(p -> assertThat(p).satisfies(q -> shows(q, system)));
@@ -45,20 +45,21 @@ class IntersectionCheckTest {
   @Test
   void theLargestAllowedSystemIsChecked() {
     List<NodeId> ids = ReferenceQuorums.ids(IntersectionCheck.LARGEST);
-    assertThat(IntersectionCheck.find(new CountedQuorums(ids, 8, 9))).isEmpty();
-    assertThat(IntersectionCheck.find(new CountedQuorums(ids, 8, 8))).isPresent();
+    assertThat(IntersectionCheck.find(ThresholdQuorums.counted(ids, 8, 9))).isEmpty();
+    assertThat(IntersectionCheck.find(ThresholdQuorums.counted(ids, 8, 8))).isPresent();
   }
 
   @Test
   void halvesOfManyAcceptorsAreFound() {
-    QuorumSystem halves = new CountedQuorums(ReferenceQuorums.ids(40), 20, 20);
+    QuorumSystem halves = ThresholdQuorums.counted(ReferenceQuorums.ids(40), 20, 20);
     shows(IntersectionCheck.find(halves).orElseThrow(), halves);
-    assertThat(IntersectionCheck.find(new CountedQuorums(halves.acceptors(), 21, 20))).isEmpty();
+    assertThat(IntersectionCheck.find(ThresholdQuorums.counted(halves.acceptors(), 21, 20)))
+        .isEmpty();
   }
 
   @Test
   void aWatermarkThatNeedsTooFewVotesIsFound() {
-    QuorumSystem majority = new CountedQuorums(ReferenceQuorums.ids(3), 2, 2);
+    QuorumSystem majority = ThresholdQuorums.counted(ReferenceQuorums.ids(3), 2, 2);
     assertThat(IntersectionCheck.find(new ForwardingQuorumSystem(majority) {
       @Override
       protected QuorumSystem around(QuorumSystem other) {

@@ -6,18 +6,56 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumPluginsTest {
+  /** Written when Synod had no quorums of that name. */
+  public static final class OwnSites implements Plugins.Quorum {
+    @Override
+    public String name() {
+      return SitesPlugin.NAME;
+    }
+
+    @Override
+    public String description() {
+      return "of a user";
+    }
+
+    @Override
+    public QuorumSystem create(List<NodeId> acceptors, Settings settings) {
+      return new MajorityPlugin().create(acceptors, settings);
+    }
+  }
+
+  @Test
+  void aUsersPluginNamedSitesTakesThePlaceOfTheShippedOne(@TempDir Path jar) throws IOException {
+    Files.writeString(Files.createDirectories(jar.resolve("META-INF/services"))
+        .resolve(Plugin.class.getName()), OwnSites.class.getName());
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())) {
+      assertThat(InstalledPlugins.find(loader).usable())
+          .filteredOn(plugin -> plugin.name().equals(SitesPlugin.NAME)).singleElement()
+          .isInstanceOf(OwnSites.class);
+    }
+  }
+
   private static final Settings NONE = Settings.DEFAULTS;
 
   @Test
@@ -25,7 +63,7 @@ class QuorumPluginsTest {
     assertThat(ServiceLoader.load(Plugin.class).stream().map(p -> p.get().name()))
         .containsExactlyInAnyOrder(
             "majority", "weighted", "flexible", "all", "cheap", "grid", "explicit",
-            "diskless");
+            "sites", "diskless");
   }
 
   @Test

@@ -137,7 +137,7 @@ public final class ActiveConfiguration {
   Optional<String> refused(Configuration wanted) {
     return wanted.passive().stream()
         .filter(member -> passive.values().stream().noneMatch(
-            known -> known.acceptor().equals(member.acceptor())))
+            known -> known.address().equals(member.address())))
         .flatMap(member -> passiveAcceptors.refused(member).stream()).findFirst();
   }
 
@@ -432,7 +432,7 @@ public final class ActiveConfiguration {
     if (!known.equals(passive)) {
       movedAt.keySet().retainAll(known.keySet());
       passive.values().stream().filter(was -> known.containsKey(was.id())
-              && !known.get(was.id()).acceptor().equals(was.acceptor()))
+              && !known.get(was.id()).address().equals(was.address()))
           .forEach(was -> movedAt.put(was.id(), context.clock().nanos()));
       passive = known;
       passiveAcceptors.members(List.copyOf(known.values()));

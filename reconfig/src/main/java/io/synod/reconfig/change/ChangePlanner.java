@@ -73,6 +73,7 @@ public final class ChangePlanner {
     refusals.addAll(verdict.refusals());
     warnings.addAll(verdict.inherited());
     QuorumShift.warning(rules.quorums(), before, after).ifPresent(warnings::add);
+    warnings.addAll(rules.siteWarnings(before, after));
     if (refusals.isEmpty()) {
       verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
     }
@@ -92,7 +93,7 @@ public final class ChangePlanner {
     TreeSet<NodeId> joining = new TreeSet<>();
     for (Member member : after.members()) {
       Optional<Member> known = before.member(member.id());
-      boolean learned = known.isPresent() && known.get().acceptor().equals(member.acceptor());
+      boolean learned = known.isPresent() && known.get().address().equals(member.address());
       boolean newStore = member.role().votes() && !facts.status().votes(member.id())
           && memberStatus(member.id()).filter(MemberStatus::isHeard).isPresent();
       if (!learned || newStore || mayHaveNewStore(member, known)) {

@@ -106,7 +106,7 @@ final class JoiningMembers {
   /** Whether that member gets another address. */
   boolean moves(NodeId id) {
     return active.member(id).flatMap(was -> wanted.member(id)
-        .filter(will -> !will.acceptor().equals(was.acceptor()))).isPresent();
+        .filter(will -> !will.address().equals(was.address()))).isPresent();
   }
 
   /** Only a new learner may start later, because nothing depends on it. */

@@ -16,6 +16,7 @@ import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumTraits;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,7 @@ public final class MemberInspection {
     private boolean mustAnswer(NodeId id) {
       String plugin = Quorums.name(question.wanted().quorum());
       return !ALWAYS_INSTALLED.contains(plugin)
+          && !(plugin.equals("sites") && formats.logHas(Feature.SITES))
           && !plugin.equals(Quorums.name(question.before().quorum()))
           && question.wanted().member(id).isPresent()
           && (question.before().member(id).isPresent() || tracker.detector().isAlive(id));
@@ -119,6 +121,16 @@ public final class MemberInspection {
   /** The rules with the plugins of this node. */
   public ConfigurationRules rules() {
     return rules;
+  }
+
+  /** Why the level of the log does not allow that change: an earlier release could not read it. */
+  Optional<String> unreadable(Configuration active, Configuration wanted) {
+    List<NodeId> added = new ArrayList<>(wanted.ids());
+    added.removeAll(active.ids());
+    return Feature.refusalOfNames(added, Feature.NEW_LOG)
+        .filter(why -> !formats.logHas(Feature.DOTTED_NAMES))
+        .or(() -> Feature.refusalOfSites(active, wanted, Feature.NEW_LOG)
+            .filter(why -> !formats.logHas(Feature.SITES)));
   }
 
   /** Why this node could not run {@code wanted}; empty if it could. */
@@ -158,9 +170,9 @@ public final class MemberInspection {
   }
 
   private boolean needsMore(Configuration before, Configuration wanted) {
-    List<URI> places = wanted.passive().stream().map(Member::acceptor).toList();
+    List<URI> places = wanted.passive().stream().map(Member::address).toList();
     return !ALWAYS_INSTALLED.contains(Quorums.name(wanted.quorum()))
-        || !before.passive().stream().map(Member::acceptor).toList().containsAll(places)
+        || !before.passive().stream().map(Member::address).toList().containsAll(places)
         || !places.isEmpty() && !before.learners().containsAll(wanted.learners())
         || !wanted.mode().equals(before.mode()) || !wanted.authority().equals(before.authority())
         || rules.failover(wanted) != rules.failover(before)

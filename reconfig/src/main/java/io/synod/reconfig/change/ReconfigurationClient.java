@@ -390,7 +390,7 @@ public final class ReconfigurationClient {
   private Optional<Member> moved(NodeId id, Ask ask) {
     return ask.message.wanted().member(id)
         .filter(wanted -> configurations.activeConfiguration().member(id)
-            .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
+            .filter(now -> !now.address().equals(wanted.address())).isPresent());
   }
 
   private void answer(NodeId to, ChangeSignal question, Signal signal) {

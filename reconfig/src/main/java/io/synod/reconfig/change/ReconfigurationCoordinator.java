@@ -196,7 +196,8 @@ public final class ReconfigurationCoordinator {
       request.done(new ChangeOutcome.NotLeader(election.leader()));
     } else if (mustWaitForAutomaticChange(expected, wanted)) {
       request.postponed(AUTOMATIC + doing().orElseThrow());
-    } else if (unreadableName(wanted).isPresent() && !formats.logHas(Feature.TOO_LARGE_ENTRIES)) {
+    } else if (!formats.logHas(Feature.TOO_LARGE_ENTRIES)
+        && members.unreadable(configurations.activeConfiguration(), wanted).isPresent()) {
       request.postponed("waiting for the first level of the new cluster");
     } else {
       refusal(expected, wanted)
@@ -298,15 +299,8 @@ public final class ReconfigurationCoordinator {
   }
 
   private Optional<String> validationError(Configuration wanted) {
-    return unreadableName(wanted).or(
+    return members.unreadable(configurations.activeConfiguration(), wanted).or(
         () -> members.ownRefusal(configurations.configuration(configurations.current()), wanted));
-  }
-
-  private Optional<String> unreadableName(Configuration wanted) {
-    List<NodeId> added = new ArrayList<>(wanted.ids());
-    added.removeAll(configurations.activeConfiguration().ids());
-    return Feature.refusalOfNames(added, Feature.NEW_LOG)
-        .filter(why -> !formats.logHas(Feature.DOTTED_NAMES));
   }
 
   /** A node has reported its progress, or this node has recorded an era. */
@@ -395,7 +389,8 @@ public final class ReconfigurationCoordinator {
     } else if (change.doing.isEmpty()) {
       proposeOrHandOver(change);
     } else if (change.overdue() || change.since() >= GONE_NANOS
-        && change.joiningMembers.ready() && obstacle(change).isPresent()) {
+        && change.joiningMembers.ready()
+        && obstacle(change).or(() -> obstacleToDecide(change)).isPresent()) {
       end(change, unavailable("not in time: " + change.doing));
     }
   }
@@ -472,9 +467,15 @@ public final class ReconfigurationCoordinator {
     return obstacle(change)
         .map(any -> rules().obstacle(change.before, change.joiningMembers.wanted(), this::answers)
             .orElse("waiting for the members to answer"))
+        .or(() -> obstacleToDecide(change))
         .or(() -> missingFounders(change.joiningMembers.resolved()))
         .or(change.joiningMembers::withoutService)
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
+  }
+
+  private Optional<String> obstacleToDecide(Change change) {
+    return change.request.kind().asksMembers() && change.expected.equals(configurations.active())
+        ? rules().obstacleToDecide(change.before, tracker.detector()::isAlive) : Optional.empty();
   }
 
   private Optional<String> obstacle(Change change) {

@@ -1,11 +1,13 @@
 package io.synod.reconfig.goal;
 
+import io.synod.api.membership.ChangePlan.SiteLoss;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumShape;
 import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.reconfig.rules.Verdict;
 import java.util.ArrayList;
@@ -111,10 +113,10 @@ public final class NextStep {
   /** A site may have been away when the votes were given. This ends, because strength rises. */
   private Optional<Step> spread() {
     List<NodeId> spares = ready(now.spares(Role.ACCEPTOR));
-    long present = strength(now.configuration());
+    Strength present = strength(now.configuration());
     return now.shortage() != 0 || spares.isEmpty() ? Optional.empty()
         : exchanges(now.members(Role.ACCEPTOR), Role.ACCEPTOR, spares, "adds less to the quorums")
-            .map(Exchange::step).filter(step -> strength(step.wanted()) > present)
+            .map(Exchange::step).filter(step -> strength(step.wanted()).exceeds(present))
             .filter(this::isAsTolerant).findFirst();
   }
 
@@ -170,22 +172,42 @@ public final class NextStep {
         && holds(shape(now.configuration()).isKeptBy(
                 rules.quorums().apply(after), exchange.leaving(), exchange.successor()),
             "the quorums do not let " + exchange.successor() + " stand for " + exchange.leaving()
-                + ": add a candidate of the same site, row or weight");
+                + ": add a candidate of the same site, row or weight")
+        && passes(rules.siteWarnings(now.configuration(), after).stream().findFirst()
+            .map(worse -> exchange.successor() + " does not stand for " + exchange.leaving()
+                + ", because " + worse + ". Add a candidate of the same site"));
   }
 
   /** The first of the strongest. */
   private Optional<Step> strongest(Stream<Step> steps) {
     return steps.filter(this::isAllowed)
         .map(step -> Map.entry(step, strength(step.wanted())))
-        .reduce((best, next) -> next.getValue() > best.getValue() ? next : best)
+        .reduce((best, next) -> next.getValue().exceeds(best.getValue()) ? next : best)
         .map(Map.Entry::getKey);
   }
 
-  private long strength(Configuration configuration) {
+  /**
+   * The losses of sites count first, because plain majorities do not know them. It may take several
+   * steps to improve one, so fewer pairs of acceptors that share a site count too.
+   */
+  private record Strength(long harmOfSites, long ofQuorums, long neighbours) {
+    boolean exceeds(Strength other) {
+      return Comparator.comparingLong(Strength::harmOfSites)
+          .thenComparingLong(each -> -each.ofQuorums).thenComparingLong(Strength::neighbours)
+          .compare(this, other) < 0;
+    }
+  }
+
+  private Strength strength(Configuration configuration) {
     try {
-      return shape(configuration).strength();
+      Configuration whole = Suspension.lifted(configuration);
+      SiteTolerance sites = rules.tolerance(whole).sites();
+      return new Strength(sites.losses().values().stream().mapToInt(SiteLoss::ordinal).sum(),
+          shape(whole).strength(), sites.members().values().stream()
+              .mapToLong(there -> there.stream().filter(whole.acceptors()::contains).count())
+              .map(count -> count * count).sum());
     } catch (IllegalArgumentException e) {
-      return 0; // the quorums do not fit these members
+      return new Strength(Long.MAX_VALUE, 0, 0); // the quorums do not fit these members
     }
   }
 

@@ -113,6 +113,8 @@ public record Roster(MemberGoal goal, Configuration configuration) {
         gaps.add("the candidate " + seat + " is no member yet: start it, or check its address");
       } else if (member.filter(now -> !now.acceptor().equals(seat.acceptor())).isPresent()) {
         gaps.add(seat.id() + " has the address " + member.get().displayAddress()
+            + member.get().site().map(site -> " in " + site).orElse(
+                seat.site().isPresent() ? " and no site" : "")
             + ": correct the goal, or run 'synod members replace " + seat.id() + " "
             + seat.as(Suspension.lifted(configuration).member(seat.id()).orElseThrow().role())
             + "'");

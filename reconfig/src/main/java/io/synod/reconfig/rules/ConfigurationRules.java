@@ -159,6 +159,28 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
             + ", and only " + heard + " answer: start the others");
   }
 
+  /**
+   * Why the log of that active era could not decide a change now. A proposal would wait for those
+   * that are away, and could no longer be cancelled.
+   */
+  public Optional<String> obstacleToDecide(Configuration active, Predicate<NodeId> answers) {
+    Set<NodeId> silent = new TreeSet<>(active.acceptors());
+    silent.removeIf(id -> answers.test(id) || active.isAuxiliary(id));
+    Set<NodeId> heard = new TreeSet<>(active.acceptors());
+    heard.removeAll(silent);
+    return node.hasMaster(active) || QuorumTraits.ifTheyFit(quorums, active,
+        system -> system.excluding(silent).isWriteQuorum(heard)).orElse(true) ? Optional.empty()
+        : Optional.of("no write quorum of " + active.acceptors() + " answers: start " + silent);
+  }
+
+  /** What gets worse for the sites. Nothing if the quorums are unusable. */
+  public List<String> siteWarnings(Configuration before, Configuration wanted) {
+    Configuration after = Suspension.lifted(Suspension.carriedOver(before, wanted));
+    return !SiteTolerance.hasSites(before) ? List.of() : QuorumTraits.ifTheyFit(quorums, after,
+            any -> tolerance(after).sites().worseThan(tolerance(Suspension.lifted(before)).sites()))
+        .orElse(List.of());
+  }
+
   /** The failures that a configuration with usable quorums survives. */
   public Tolerance tolerance(Configuration configuration) {
     return new Tolerance(this, configuration);

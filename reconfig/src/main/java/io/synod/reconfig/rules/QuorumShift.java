@@ -35,7 +35,8 @@ public final class QuorumShift {
       Function<Configuration, QuorumSystem> quorums, Configuration from, Configuration to) {
     Configuration before = Suspension.lifted(from);
     Configuration after = Suspension.lifted(Suspension.carriedOver(from, to));
-    if (before.acceptors().equals(after.acceptors())
+    // The quorums sites have their places from the operator, not from the names.
+    if (before.acceptors().equals(after.acceptors()) || Quorums.name(after.quorum()).equals("sites")
         || !Quorums.name(before.quorum()).equals(Quorums.name(after.quorum()))) {
       return Optional.empty();
     }
@@ -45,7 +46,8 @@ public final class QuorumShift {
         .map(example -> "this change alters the quorums among the members that stay: " + example
             + ". The quorums " + after.quorum() + " may place them in other rows or sites now, so"
             + " other failures can stop the service. Where places follow the order of the names,"
-            + " give a new member a name that sorts into its own row or site");
+            + " give a new member a name that sorts into its own row or site, or use the quorums"
+            + " 'sites' (docs/sites.md)");
   }
 
   /** More or fewer acceptors always need other quorums. Then only their grouping is compared. */

@@ -47,6 +47,11 @@ public final class Tolerance {
     this.needsLease = rules.node().needsLease() && !rules.contradictsElection(configuration);
   }
 
+  /** What the loss of each site means. */
+  public SiteTolerance sites() {
+    return new SiteTolerance(this, configuration, system);
+  }
+
   /** The members whose failure matters: those that vote or may lead. */
   public List<NodeId> members() {
     return Stream.of(fixedLeader.stream(), configuration.acceptors().stream(),
@@ -115,7 +120,9 @@ public final class Tolerance {
     List<NodeId> alive = new ArrayList<>(members());
     alive.removeAll(failed);
     if (areTooMany(alive)) {
-      return sample(alive, failed);
+      List<NodeId> sampled = sample(new ArrayList<>(alive), failed);
+      return failover == Failover.NONE && SiteTolerance.hasSites(configuration)
+          ? smallestBySites(alive, sampled) : sampled;
     }
     Set<NodeId> lost = new TreeSet<>(failed);
     int size = 0;
@@ -123,6 +130,12 @@ public final class Tolerance {
       size++;
     }
     return List.copyOf(without(lost, failed));
+  }
+
+  /** A sample finds the losses that leave no leader, but may miss a quorum of few sites. */
+  private List<NodeId> smallestBySites(List<NodeId> alive, List<NodeId> sampled) {
+    return SmallestSet.breaking(
+        configuration, alive, sampled, left -> QuorumSystem.hasBothQuorums(system, left));
   }
 
   private boolean areTooMany(List<NodeId> alive) {
@@ -195,6 +208,7 @@ public final class Tolerance {
     List<NodeId> serving = members().stream().filter(configuration::mayLead).filter(available)
         .filter(id -> !behind.contains(id)).sorted().toList();
     loss = serving.isEmpty() || loss.size() <= serving.size() ? loss : serving;
-    return new ChangePlan.FaultTolerance(configuration, loss.size() - 1, silent, loss, confirming);
+    return new ChangePlan.FaultTolerance(configuration, loss.size() - 1, silent, loss, confirming,
+        sites().losses(failed, leader));
   }
 }

@@ -51,7 +51,8 @@ class NextStepTest {
   }
 
   private static List<Seat> seats(String names) {
-    return Stream.of(names.split(" ")).map(id -> Seat.parse(id + "@" + id + ":1")).toList();
+    return Stream.of(names.split(" "))
+        .map(name -> Seat.parse(name + "@" + name.replaceFirst(".*/", "") + ":1")).toList();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -76,6 +77,12 @@ class NextStepTest {
       keeps the rows     | grid:rows=2 | a b d e  | a b d e f c    | 4 | b FAILED  | [a, c, d, e]
       needs a weight     | weighted:a=1,b=1,c=1     | a b c | a b d   | 3 |        | no weight
       keeps tolerance    | weighted:a=1,b=1,c=1,d=9 | a b c | a b c d | 4 |        | fewer failures
+      takes by the site  | majority | x/a y/b z/c | x/a y/b z/c x/d z/e | 3 | c FAILED | [a, b, e]
+      takes a new site   | majority | x/a y/b z/c | x/a y/b z/c x/d w/e | 3 | c FAILED | [a, b, e]
+      awaits by the site | majority | x/a y/b z/c | x/a y/b z/c x/d     | 3 | c FAILED | same site
+      grows by the site  | majority | x/a         | x/a x/b y/c z/d     | 3 |          | [a, c, d]
+      spreads by site    | majority | x/a x/b y/c | x/a x/b y/c z/d     | 3 |          | [b, c, d]
+      leaves one site    | majority | x/a x/b x/c | x/a x/b x/c y/d z/e | 3 |          | [b, c, d]
       """)
   void theStepFollowsFromTheFacts(String name, String quorum, String voters, String candidates,
       int acceptors, String condition, String expected) {

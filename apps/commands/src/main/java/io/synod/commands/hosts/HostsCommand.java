@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.commands.cli.ExitCodes;
 import io.synod.commands.cli.Table;
 import io.synod.commands.cli.Watch;
+import io.synod.security.PlainText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -42,7 +43,10 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
   int list(@Mixin Watch watch) {
     watch.run(() -> {
       JsonNode answer = host.get("/hosts");
-      host.print(answer, () -> print(answer.path("hosts"), answer.path("master")));
+      host.print(answer, () -> {
+        print(answer.path("hosts"), answer.path("master"));
+        answer.path("zones").forEach(zone -> host.out().println(lossOf(zone)));
+      });
     });
     return ExitCodes.DONE;
   }
@@ -67,6 +71,13 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
     }
     master.path("problems").forEach(problem -> host.out().println(
         "the placement service is " + master.path("health").asText() + "; " + problem.asText()));
+  }
+
+  private static String lossOf(JsonNode zone) {
+    int stops = zone.path("stops").asInt();
+    return "if the zone " + PlainText.line(zone.path("zone").asText()) + " is lost, "
+        + (stops == 0 ? "all groups continue"
+            : stops + " of the groups stop, with that of the placement service counted as one");
   }
 
   private static String state(JsonNode each) {

@@ -55,7 +55,8 @@ abstract class ChangeCommand implements Callable<Integer> {
 
   /** {@code add ID@H:P}. */
   @Command(name = "add", description = {"Adds a member, after it has caught up with the log.",
-      "Append =learner to the address for a member that learns and does not vote."},
+      "Append =learner to the address for a member that learns and does not vote.",
+      "If the members have sites, write the site before the id, as in eu/n4@host:7371."},
       footer = {"", "Example: ${COMMAND-FULL-NAME} --server 127.0.0.1:8371 n4@127.0.0.1:7374"})
   static final class Add extends ChangeCommand {
     @Parameters(paramLabel = "ID@H:P", description = "id and replication address of the new member")
@@ -125,7 +126,7 @@ abstract class ChangeCommand implements Callable<Integer> {
   @Command(name = "quorum", description = "Changes the quorums and keeps the members.",
       footer = {"", "Example: ${COMMAND-FULL-NAME} --server 127.0.0.1:8371 flexible:read=2"})
   static final class Quorum extends ChangeCommand {
-    @Parameters(paramLabel = "SPEC", description = "majority, all, flexible:read=2,"
+    @Parameters(paramLabel = "SPEC", description = "majority, all, sites:write=2/1,"
         + " flexible:write=2 or weighted:n1=2,n2=1,n3=1")
     private String spec;
 

@@ -1,6 +1,7 @@
 package io.synod.commands.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.model.SitePath;
 import io.synod.commands.cli.SetupTable;
 import io.synod.commands.cli.Table;
 import io.synod.runtime.config.text.SettingText;
@@ -9,6 +10,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints the answer of {@code GET /members} as text. */
 final class MembersReport {
@@ -53,7 +55,7 @@ final class MembersReport {
           && !member.path("votes").asBoolean()) {
         String id = member.path("id").asText();
         out.println(id + " has no vote, because its store is not the one that the cluster knows;"
-            + " 'members replace " + id + " " + id + "@" + address(member)
+            + " 'members replace " + id + " " + name(member) + "@" + address(member)
             + "' gives the new store the vote");
       }
     }
@@ -77,6 +79,11 @@ final class MembersReport {
             ? "not reached: " + PlainText.line(text(goal, "waitsFor")) : "the goal is reached");
   }
 
+  /** With its site, as the commands take it. */
+  static String name(JsonNode member) {
+    return SitePath.prefix(Optional.ofNullable(text(member, "site"))) + member.path("id").asText();
+  }
+
   /** As the commands take it. */
   private static String address(JsonNode member) {
     return member.path("address").asText().replaceFirst("^node://", "");
@@ -84,7 +91,7 @@ final class MembersReport {
 
   private static void row(Table table, JsonNode member, String role, String address) {
     String store = text(member, "store");
-    table.row(member.path("id").asText(), role, member.path("leader").asBoolean() ? "leader" : "",
+    table.row(name(member), role, member.path("leader").asBoolean() ? "leader" : "",
         member.path("votes").asBoolean() ? "yes" : "no", address,
         store == null ? null : store.substring(0, Math.min(store.length(), SHOWN_OF_STORE)),
         member.path("heard").asBoolean() ? "yes"
@@ -112,7 +119,7 @@ final class MembersReport {
   static String ids(JsonNode members) {
     List<String> ids = new ArrayList<>();
     members.forEach(member -> ids.add(
-        member.isTextual() ? member.asText() : member.path("id").asText()));
+        member.isTextual() ? member.asText() : name(member)));
     return String.join(", ", ids);
   }
 

@@ -109,6 +109,9 @@ final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
     if (!plan.path("before").path("authority").equals(plan.path("after").path("authority"))) {
       out.println(MembersReport.authority(plan.path("after"), "later eras are decided by the "));
     }
+    if (!plan.path("before").path("sites").equals(plan.path("after").path("sites"))) {
+      FailureTable.print(plan.path("before").path("failures"), "before the change, if", out);
+    }
     FailureTable.print(plan.path("after").path("failures"), "after the change, if", out);
     out.println();
     plan.path("copies").forEach(copy -> out.println(copy.path("to").asText() + " must copy "

@@ -75,10 +75,9 @@ public final class CheckConfigCommand implements Callable<Integer> {
 
   /** A node says this itself, because it knows the members of later eras. */
   private static Stream<String> skippedLeaders(NodeConfig config) {
-    return LeaderPreference.of(config.settings()).order().stream()
-        .filter(id -> !config.initialConfiguration().mayLead(id))
-        .map(id -> LeaderPreference.PREFER.key() + " names " + id + ", which is no member of"
-            + " synod.members that may lead; it is skipped until it is one");
+    return LeaderPreference.skipped(config.settings(), config.initialConfiguration()).stream()
+        .map(name -> LeaderPreference.PREFER.key() + " names " + name + ", which is no member of"
+            + " synod.members that may lead, nor the site of one; it is skipped until it is");
   }
 
   private void print(NodeConfig config, Map<String, String> origins) {

@@ -63,15 +63,22 @@ public final class ConfigurationLoader {
   public static NodeConfig ofVariant(
       Variant variant, int nodes, Optional<Path> file, Map<String, String> overrides)
       throws InvalidConfigurationException {
+    return of(new ClusterLayout(variant, nodes), file, overrides);
+  }
+
+  /** The same for members that may have sites. */
+  public static NodeConfig of(
+      ClusterLayout layout, Optional<Path> file, Map<String, String> overrides)
+      throws InvalidConfigurationException {
+    Variant variant = layout.variant();
     Map<String, String> keys = new LinkedHashMap<>();
     keys.put(RuntimeSettings.VARIANT.key(), variant.name());
     keys.put(RuntimeSettings.NODE.key(), "n1");
     keys.put(RuntimeSettings.DATA.key(), "data/n1");
     keys.put(RuntimeSettings.LISTEN.key(), "");
     keys.put(SecuritySettings.KEYS.key(), "");
-    ClusterLayout layout = new ClusterLayout(variant, nodes);
-    Stream<Seat> processes = IntStream.range(0, nodes).mapToObj(i ->
-        Seat.parse("n" + (i + 1) + "@n" + (i + 1) + ":7371").as(layout.role(i)));
+    Stream<Seat> processes = IntStream.range(0, layout.processes()).mapToObj(i ->
+        layout.seat(i, Seat.parse("n" + (i + 1) + "@n" + (i + 1) + ":7371")));
     keys.put(RuntimeSettings.MEMBERS.key(), Stream.concat(processes,
         layout.passive(id -> "/acceptors/" + id).stream())
         .map(Seat::toString).collect(Collectors.joining(",")));
@@ -88,13 +95,19 @@ public final class ConfigurationLoader {
    */
   public static NodeConfig checked(
       Variant variant, int nodes, Map<String, String> overrides, PrintWriter err) {
+    return checked(new ClusterLayout(variant, nodes), overrides, err);
+  }
+
+  /** The same for members that may have sites. */
+  public static NodeConfig checked(
+      ClusterLayout layout, Map<String, String> overrides, PrintWriter err) {
     try {
-      NodeConfig config = ofVariant(variant, nodes, Optional.empty(), overrides);
+      NodeConfig config = of(layout, Optional.empty(), overrides);
       warn(config.warnings(), err);
       return config;
     } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(
-          "--variant " + variant.name() + " with --nodes " + nodes + ": " + e.getMessage(), e);
+      throw CommandFailedException.usage("--variant " + layout.variant().name() + " with --nodes "
+          + layout.processes() + ": " + e.getMessage(), e);
     }
   }
 

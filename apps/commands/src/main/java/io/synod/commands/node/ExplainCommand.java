@@ -13,22 +13,32 @@ import io.synod.commands.cli.ExitCodes;
 import io.synod.commands.cli.FailureTable;
 import io.synod.commands.cli.JsonLine;
 import io.synod.commands.cli.Table;
+import io.synod.commands.client.AdminConnection;
 import io.synod.commands.cost.Costs;
+import io.synod.commands.site.RunningMembers;
+import io.synod.commands.site.SiteExplanation;
+import io.synod.commands.site.SiteLayout;
+import io.synod.commands.site.SiteOptions;
 import io.synod.node.leader.LeaderPreference;
+import io.synod.quorum.Distances;
 import io.synod.quorum.FailureCases;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.cost.CommandCosts;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,11 +48,16 @@ import picocli.CommandLine.Spec;
 @Command(name = "explain", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Shows the plugins, assumptions and costs of a configuration or variant.",
       "Also shows how many failures it tolerates, and how many commands and reads its nodes can"
-          + " handle."},
+          + " handle.",
+      "For members with sites, it compares the quorums that make sense for them."},
     footer = {"", "Example: synod explain --variant cheap-paxos --nodes 5",
-      "         synod explain --variant multi-paxos --speeds n1=1000,n2=500,n3=100"})
+      "         synod explain --variant multi-paxos --speeds n1=1000,n2=500,n3=100",
+      "         synod explain --sites eu=2,us=2,ap=2 --round-trips eu:us=80ms,160ms",
+      "         synod explain --server 127.0.0.1:8371"})
 public final class ExplainCommand implements Callable<Integer> {
   private static final int MAX_NODES = 15;
+  private static final int MAX_IN_SITES = 64;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Spec
   private CommandSpec spec;
@@ -68,23 +83,31 @@ public final class ExplainCommand implements Callable<Integer> {
       description = "commands per second that each acceptor can handle; shows load and capacity")
   private Map<String, String> speeds = new LinkedHashMap<>();
 
+  @Mixin
+  private SiteOptions sites;
+
+  @Mixin
+  private AdminConnection admin;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
   @Override
   public Integer call() {
-    if ((file == null) == (variant == null)) {
-      throw CommandFailedException.usage("give either a FILE or a --variant");
+    boolean isRunning = admin.server() != null;
+    if (file == null ? variant == null && !sites.hasSites() && !isRunning
+        : variant != null || sites.hasSites()) {
+      throw CommandFailedException.usage(
+          "give either a FILE or a --variant; --sites and --server are enough, too");
+    } else if (isRunning && sites.hasSites()) {
+      throw CommandFailedException.usage("--sites: a running cluster has its own; omit one");
     }
     if (nodes < 1 || nodes > MAX_NODES) {
       throw CommandFailedException.usage("--nodes " + nodes + ": expected a number from 1 to "
           + MAX_NODES);
     }
     try {
-      NodeConfig config = file == null
-          ? ConfigurationLoader.ofVariant(
-              OptionValues.variant(variant), nodes, Optional.empty(), overrides)
-          : ConfigurationLoader.resolve(file, overrides);
+      NodeConfig config = file == null ? ofVariant() : ConfigurationLoader.resolve(file, overrides);
       ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
       ApplicationHosts hosts = DefaultApplication.installed().hosts();
       if (hosts.areIn(config.settings())) {
@@ -93,7 +116,9 @@ public final class ExplainCommand implements Callable<Integer> {
             + config.get(hosts.variant()) + "' with their replicas as --nodes"),
             spec.commandLine().getErr());
       }
-      if (config.variant().keepsRegisters()) {
+      if (isRunning) {
+        print(config, RunningMembers.of(admin.client().get("/members", TIMEOUT)));
+      } else if (config.variant().keepsRegisters()) {
         print(new AbdExplanation(config));
       } else {
         print(config, CompositionProperties.of(config), QuorumCapacity.of(config, speeds));
@@ -102,6 +127,40 @@ public final class ExplainCommand implements Callable<Integer> {
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     }
+  }
+
+  private NodeConfig ofVariant() throws InvalidConfigurationException {
+    SiteLayout layout = sites.hasSites() ? sites.layout(spec, MAX_IN_SITES) : SiteLayout.NONE;
+    return ConfigurationLoader.of(
+        new ClusterLayout(OptionValues.variant(variant == null ? Variant.DEFAULT : variant),
+            layout.isEmpty() ? nodes : layout.sites().size(), layout), Optional.empty(), overrides);
+  }
+
+  /** {@code config} says only what the members do not show, such as the election. */
+  private void print(NodeConfig config, RunningMembers running) {
+    Configuration members = running.configuration();
+    if (!SiteTolerance.hasSites(members)) {
+      throw CommandFailedException.failed("the acceptors of that cluster have no sites. Give them"
+          + " theirs with 'synod members set eu/n1@host:7371,…', or explain a node's file");
+    }
+    List<String> known = SiteExplanation.sitesOf(members);
+    SiteExplanation choice = new SiteExplanation(CompositionProperties.rules(config), members,
+        sites.distances(known).orElse(running.measured(), known));
+    if (json) {
+      choice.addTo(new JsonLine().put("quorum", members.quorum()))
+          .print(spec.commandLine().getOut());
+    } else {
+      choice.print(spec.commandLine().getOut());
+    }
+  }
+
+  private Optional<SiteExplanation> ofSites(NodeConfig config) {
+    Configuration members = config.initialConfiguration();
+    List<String> known =
+        SiteTolerance.hasSites(members) ? SiteExplanation.sitesOf(members) : List.of();
+    Distances distances = sites.distances(known);
+    return known.isEmpty() ? Optional.empty()
+        : Optional.of(new SiteExplanation(CompositionProperties.rules(config), members, distances));
   }
 
   private void print(AbdExplanation registers) {
@@ -116,11 +175,16 @@ public final class ExplainCommand implements Callable<Integer> {
     }
   }
 
-  private void print(NodeConfig config, CompositionProperties properties, QuorumCapacity capacity) {
+  private void print(
+      NodeConfig config, CompositionProperties properties, Optional<QuorumCapacity> capacity) {
     PrintWriter out = spec.commandLine().getOut();
+    Optional<SiteExplanation> choice = ofSites(config);
     Costs costs = Costs.of(config);
     if (json) {
-      line(config, properties, costs).put("load", capacity.json(costs.areComputed())).print(out);
+      JsonLine line = line(config, properties, costs).put("rules", List.of())
+          .put("smallestWriteQuorum", List.of())
+          .put("load", capacity.map(load -> load.json(costs.areComputed())).orElse(null));
+      choice.map(rules -> rules.addTo(line)).orElse(line).print(out);
       return;
     }
     tree(config, out);
@@ -131,7 +195,7 @@ public final class ExplainCommand implements Callable<Integer> {
       table.row("quorums", config.initialConfiguration().quorum());
     }
     if (!preferred(config).isEmpty()) {
-      table.row("preferred leaders", names(preferred(config)));
+      table.row("preferred leaders", String.join(", ", preferred(config)));
     }
     table.row("consensus mode", properties.mode().map(ConsensusMode::label).orElse(null));
     table.row("failures tolerated", properties.tolerates());
@@ -140,11 +204,17 @@ public final class ExplainCommand implements Callable<Integer> {
     costs.reads().forEach((mode, cost) -> table.row("read " + mode, cost));
     table.print(out);
     costs.note().ifPresent(out::println);
-    out.println();
-    capacity.print(out, !speeds.isEmpty(), costs.areComputed());
+    capacity.ifPresent(load -> {
+      out.println();
+      load.print(out, !speeds.isEmpty(), costs.areComputed());
+    });
     FailureTable.print(failures(config), "if this happens", out);
     out.println();
     printAssumptions(properties.assumptions(), out);
+    choice.ifPresent(rules -> {
+      out.println();
+      rules.print(out);
+    });
   }
 
   private static void rows(CommandCosts costs, Table table) {
@@ -182,8 +252,8 @@ public final class ExplainCommand implements Callable<Integer> {
     out.println(indent + "└─ " + slot.key() + " = " + plugin.name() + ": " + plugin.description());
   }
 
-  private static List<NodeId> preferred(NodeConfig config) {
-    return LeaderPreference.of(config.settings()).order();
+  private static List<String> preferred(NodeConfig config) {
+    return LeaderPreference.names(config.settings());
   }
 
   private static String names(Iterable<NodeId> ids) {
@@ -200,7 +270,7 @@ public final class ExplainCommand implements Callable<Integer> {
         .put("variant", config.variant().name())
         .put("modules", modules)
         .put("quorum", config.initialConfiguration().quorum())
-        .put("preferredLeaders", preferred(config).stream().map(NodeId::name).toList())
+        .put("preferredLeaders", preferred(config))
         .put("acceptors", properties.acceptors().stream().map(NodeId::name).toList())
         .put("mode", properties.mode().map(ConsensusMode::label).orElse(null))
         .put("tolerates", properties.tolerates())

@@ -1,5 +1,6 @@
 package io.synod.commands.node;
 
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.commands.cli.CommandFailedException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The load that quorums put on each node, and the commands they can handle at given speeds. */
@@ -39,12 +41,12 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
 
   /**
    * Uses the speeds given for each node; without any, all nodes are equally fast. Auxiliaries are
-   * left out, because they are idle.
+   * left out, because they are idle. Empty if there are too many acceptors to try all sets.
    *
    * @throws CommandFailedException for a node that is not an acceptor, or an acceptor without a
    *     speed above 0
    */
-  static QuorumCapacity of(NodeConfig config, Map<String, String> given) {
+  static Optional<QuorumCapacity> of(NodeConfig config, Map<String, String> given) {
     QuorumSystem quorums =
         new MainAcceptorQuorums(CompositionProperties.quorums(config),
             config.initialConfiguration().auxiliaries());
@@ -63,9 +65,17 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
         throw CommandFailedException.usage("--speeds: " + name + " is not an acceptor");
       }
     }
+    if (speeds.size() > IntersectionCheck.LARGEST) {
+      if (given.isEmpty()) {
+        return Optional.empty();
+      }
+      throw CommandFailedException.usage(
+          "--speeds: the load is computed for at most " + IntersectionCheck.LARGEST + " acceptors");
+    }
     QuorumLoad writes = QuorumLoad.ofWrites(quorums, speeds);
-    return new QuorumCapacity(speeds, writes, CompositionProperties.readsAskWriteQuorum(config)
-        ? writes : QuorumLoad.ofReads(quorums, speeds));
+    return Optional.of(new QuorumCapacity(speeds, writes,
+        CompositionProperties.readsAskWriteQuorum(config)
+            ? writes : QuorumLoad.ofReads(quorums, speeds)));
   }
 
   private static double positive(NodeId id, String text) {

@@ -1,6 +1,7 @@
 package io.synod.commands.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.model.SitePath;
 import io.synod.commands.cli.ExitCodes;
 import io.synod.commands.cli.FailureTable;
 import io.synod.commands.cli.SetupTable;
@@ -13,6 +14,7 @@ import io.synod.security.PlainText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,7 +73,8 @@ public final class StatusCommand implements Callable<Integer> {
       return;
     }
     Table members = new Table("member", "role", "leader", "vote", "address");
-    status.path("members").forEach(m -> members.row(m.path("id").asText(),
+    status.path("members").forEach(m -> members.row(
+        SitePath.prefix(Optional.ofNullable(m.path("site").textValue())) + m.path("id").asText(),
         m.path("role").asText(), m.path("leader").asBoolean() ? "leader" : "",
         m.path("votes").asBoolean() ? "yes" : "no", m.path("address").asText()));
     members.print(out);

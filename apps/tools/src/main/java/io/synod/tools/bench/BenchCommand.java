@@ -3,6 +3,8 @@ package io.synod.tools.bench;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.Tool;
 import io.synod.commands.node.OptionValues;
+import io.synod.commands.site.SiteLayout;
+import io.synod.commands.site.SiteOptions;
 import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.groups.GroupsCommand;
 import io.synod.tools.bench.move.ReconfigurableSynod;
@@ -31,7 +33,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code synod bench}. Runs on the command line's thread and blocks it until the measurement ends.
@@ -56,6 +60,8 @@ import picocli.CommandLine.Option;
       "         synod bench --outstanding 1,64,1024 --parts latency.png",
       "         synod bench --via client --tls --baseline",
       "         synod bench --delay 40 --think 80 --outstanding 1,20",
+      "         synod bench --sites eu=3,us=3,ap=3 --round-trips 60ms --baseline"
+          + " --variant multi-paxos+sites:write=eu/majority",
       "         synod bench --nodes 5 --bandwidth 100 --payload 65536 --outstanding 64 --chain",
       "         synod bench --typed 100000,1000000 --seconds 20",
       "         synod bench --failover --variant cheap-paxos",
@@ -74,6 +80,7 @@ public final class BenchCommand implements Tool {
   private static final int MAX_PAYLOAD = 1 << 20;
   private static final int MAX_ENTRIES = 20_000_000;
   private static final int MAX_MILLIS = 1_000;
+  private static final int MAX_IN_SITES = 27;
   private static final int MAX_MEGABITS = 10_000;
   private static final int MOVE_OUTSTANDING = 64;
   private static final int REDIS_CLIENTS = 50;
@@ -150,12 +157,18 @@ public final class BenchCommand implements Tool {
 
   @Option(names = "--baseline",
       description = "each round also measures at the leader's node without TLS and without a"
-          + " chain; with --via redis, one redis-server")
+          + " chain; with --via redis, one redis-server; with --sites, multi-paxos")
   private boolean baseline;
 
   @Option(names = "--delay", paramLabel = "MS", defaultValue = "0",
       description = "adds this round trip between two members, in milliseconds")
   private int delay;
+
+  @Mixin
+  private final SiteOptions sites = new SiteOptions();
+
+  @Spec
+  private CommandSpec spec;
 
   @Option(names = "--bandwidth", paramLabel = "MBIT",
       description = "limits what each node sends to all other nodes together, in Mbit/s")
@@ -226,10 +239,11 @@ public final class BenchCommand implements Tool {
   @Override
   public Integer call() throws Exception {
     List<Load> loads = checkedLoads();
-    BenchPlan plan = new BenchPlan(
-        variant, nodes.get(), outstanding, payload, seconds.millis(), rounds.get(), durable,
+    SiteLayout layout = sites.layout(spec, MAX_IN_SITES);
+    BenchPlan plan = new BenchPlan(variant, layout.isEmpty() ? nodes.get() : layout.sites().size(),
+        outstanding, payload, seconds.millis(), rounds.get(), durable,
         new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, chain,
-        bandwidth == null ? 0 : bandwidth);
+        bandwidth == null ? 0 : bandwidth, layout);
     return runner.run(directory, scenario(plan, loads));
   }
 
@@ -323,6 +337,9 @@ public final class BenchCommand implements Tool {
         "--failover", failover, "--reads", reads, "--recovery", recovery, "--parts", parts != null,
         "--move", move, "--peers", hasPeers())
         .forEach((option, set) -> given.addAll(set ? Set.of(option) : Set.of()));
+    if (sites.hasSites()) {
+      given.add("--sites");
+    }
     if (bandwidth != null) {
       NumberOption.check("--bandwidth", bandwidth, 1, MAX_MEGABITS);
       given.add("--bandwidth");
@@ -351,9 +368,9 @@ public final class BenchCommand implements Tool {
     if (recovery && (nodes.get() < 3 || !durable)) {
       throw CommandFailedException.usage("--recovery needs --durable true and at least --nodes 3");
     }
-    if (baseline && !tls && !chain && via == BenchPlan.Via.node) {
+    if (baseline && !tls && !chain && !sites.hasSites() && via == BenchPlan.Via.node) {
       throw CommandFailedException.usage(
-          "--baseline needs --tls, --chain, --via client or --via redis");
+          "--baseline needs --tls, --chain, --sites, --via client or --via redis");
     }
   }
 }

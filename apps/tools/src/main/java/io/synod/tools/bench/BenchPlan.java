@@ -1,6 +1,7 @@
 package io.synod.tools.bench;
 
 import io.synod.api.plugin.VariantNames;
+import io.synod.commands.site.SiteLayout;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.tools.load.ClosedLoop;
@@ -19,7 +20,8 @@ import java.util.Map;
  */
 public record BenchPlan(
     String variant, int nodes, List<Integer> outstanding, int payload, long millis, int rounds,
-    boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits) {
+    boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits,
+    SiteLayout sites) {
 
   /** How commands are submitted. */
   enum Via {
@@ -37,11 +39,12 @@ public record BenchPlan(
         + (deployment.remote() ? "-client" : "") + (deployment.tls() ? "-tls" : "");
   }
 
-  /** The same at the leader's node, without TLS and without a chain. */
+  /** The same at the leader's node, without TLS and without a chain; in sites, with majorities. */
   BenchPlan baseline() {
-    return new BenchPlan(variant, nodes, outstanding, payload, millis, rounds, durable,
+    return new BenchPlan(
+        sites.isEmpty() ? variant : null, nodes, outstanding, payload, millis, rounds, durable,
         new Deployment(false, false, deployment.delayMillis(), deployment.thinkMillis()), reads,
-        false, megabits);
+        false, megabits, sites);
   }
 
   /** How long the JVM may compile before the first round. */

@@ -11,6 +11,7 @@ import io.synod.tools.network.ProxyNetwork;
 import io.synod.tools.scenario.Run;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -23,6 +24,8 @@ final class BenchTarget {
   final BenchPlan plan;
   final ClusterStateMachines machines = new ClusterStateMachines();
   final LocalCluster cluster;
+  /** Present if there are round trips between sites. */
+  final Optional<SiteLatency> latency;
   private final Run run;
   private final Wiring wiring;
   /** They stay for all rounds, because the JVM would compile again after each new connection. */
@@ -33,15 +36,17 @@ final class BenchTarget {
       throws IOException, InterruptedException {
     this.run = run;
     this.plan = plan;
-    this.wiring = plan.megabits() == 0
-        ? plan.deployment().wire(plan.nodes(), run.directory()) : narrowNetwork();
+    this.wiring = plan.megabits() == 0 && plan.sites().distances().isEmpty()
+        ? plan.deployment().wire(plan.nodes(), run.directory()) : proxies();
+    this.latency = plan.sites().distances().isEmpty() ? Optional.empty()
+        : Optional.of(new SiteLatency(plan));
     this.cluster = run.nodes(plan.nodes()).keys(plan.keys()).wiring(wiring).machines(machines)
-        .starter(starter).start();
+        .sites(plan.sites()).starter(starter).start();
   }
 
-  private Wiring narrowNetwork() {
-    ProxyNetwork network = run.own(new ProxyNetwork(plan.nodes()));
-    for (int node = 0; node < plan.nodes(); node++) {
+  private Wiring proxies() {
+    ProxyNetwork network = run.own(new ProxyNetwork(plan.nodes(), plan.sites()));
+    for (int node = 0; node < plan.nodes() && plan.megabits() > 0; node++) {
       network.limit(node, plan.megabits() * BYTES_PER_MEGABIT);
     }
     return Wiring.at(IntStream.range(0, plan.nodes()).mapToObj(network::addresses).toList());
@@ -49,7 +54,8 @@ final class BenchTarget {
 
   /** A load that has not begun. */
   ClosedLoop load(int outstanding) throws InterruptedException {
-    return new ClosedLoop(sender(cluster.awaitLeader()), outstanding, plan.payload());
+    int leader = latency.isPresent() ? latency.get().lead(cluster) : cluster.awaitLeader();
+    return new ClosedLoop(sender(leader), outstanding, plan.payload());
   }
 
   private Function<byte[], CompletionStage<?>> sender(int leader) {

@@ -51,11 +51,17 @@ final class ThroughputBench {
     limits.measure(run.directory(), plan.payload());
     NodeStarter starter = partsChart.isPresent() ? new SynodStarter(parts) : new SynodStarter();
     BenchTarget target = new BenchTarget(run, plan, starter);
+    List<Row> inSites = new ArrayList<>();
     try (Run other = run.part()) {
-      measureInTurn(run, withBaseline
-          ? List.of(new BenchTarget(other, plan.baseline(), starter), target) : List.of(target));
+      List<BenchTarget> targets = withBaseline
+          ? List.of(new BenchTarget(other, plan.baseline(), starter), target) : List.of(target);
+      measureInTurn(run, targets);
+      targets.forEach(each -> each.latency.ifPresent(latency -> inSites.addAll(latency.rows())));
     }
     Report report = results();
+    if (!inSites.isEmpty()) {
+      report.line("").table(inSites).put("sites", inSites);
+    }
     addLimits(report);
     if (withRecovery) {
       run.show("measuring restart and failover");
@@ -79,6 +85,12 @@ final class ThroughputBench {
         run.show("round " + round + ": " + outstanding + " outstanding");
         for (BenchTarget target : targets) {
           measureRound(target, outstanding);
+        }
+      }
+      for (BenchTarget target : targets) {
+        if (target.latency.isPresent()) {
+          run.show("round " + round + ": one command at a time in each site");
+          target.latency.get().measureRound(target.cluster);
         }
       }
       limits.measure(run.directory(), plan.payload());
@@ -144,6 +156,7 @@ final class ThroughputBench {
             + limits.roundTripMicros() + " µs, the simplest replication of one command "
             + limits.replicationMicros() + " µs (medians)");
     if (plan.durable() && plan.deployment().delayMillis() == 0 && plan.megabits() == 0
+        && plan.sites().distances().isEmpty()
         && wasAnswered(new Case(plan, 1))) {
       double ratio = Numbers.hundredths(row(plan, 1).number("p50Micros") / limits.sum());
       report.put("ratioToForceAndRoundTrip", ratio)

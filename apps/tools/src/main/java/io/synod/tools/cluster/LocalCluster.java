@@ -9,6 +9,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.node.ClusterLayout;
 import io.synod.commands.node.OptionValues;
+import io.synod.commands.site.SiteLayout;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.security.SecuritySettings;
@@ -36,8 +37,8 @@ public final class LocalCluster extends InProcessCluster<Node> {
   private final Map<String, String> keys;
   private final Supplier<StateMachine> machines;
   private final NodeStarter starter;
-  private final ClusterLayout layout;
   private final Wiring wiring;
+  private ClusterLayout layout;
   private Optional<Seat> witness = Optional.empty();
 
   /**
@@ -77,6 +78,11 @@ public final class LocalCluster extends InProcessCluster<Node> {
     witness = Optional.of(seat);
   }
 
+  /** Puts the members into these sites. Call it before the start. */
+  public void sites(SiteLayout sites) {
+    layout = new ClusterLayout(layout.variant(), layout.processes(), sites);
+  }
+
   /** Starts the first members. */
   public void start() {
     passive().forEach(seat -> makePlace(place(seat.id().name())));
@@ -103,7 +109,7 @@ public final class LocalCluster extends InProcessCluster<Node> {
 
   @Override
   public Seat seat(int index) {
-    return super.seat(index).as(layout.role(index));
+    return layout.seat(index, super.seat(index));
   }
 
   @Override

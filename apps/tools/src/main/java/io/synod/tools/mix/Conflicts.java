@@ -7,11 +7,14 @@ import static io.synod.tools.mix.Feature.CRASH_STOP;
 import static io.synod.tools.mix.Feature.DISKLESS;
 import static io.synod.tools.mix.Feature.DISK_PAXOS;
 import static io.synod.tools.mix.Feature.EXPLICIT;
+import static io.synod.tools.mix.Feature.FINALIZING;
 import static io.synod.tools.mix.Feature.FIXED;
 import static io.synod.tools.mix.Feature.GOALS;
 import static io.synod.tools.mix.Feature.HOSTS;
 import static io.synod.tools.mix.Feature.LEASE;
 import static io.synod.tools.mix.Feature.SHARED_STORAGE;
+import static io.synod.tools.mix.Feature.SITES;
+import static io.synod.tools.mix.Feature.SITE_RULE;
 import static io.synod.tools.mix.Feature.SIZE_1;
 import static io.synod.tools.mix.Feature.SIZE_2;
 import static io.synod.tools.mix.Feature.SQL;
@@ -49,6 +52,14 @@ final class Conflicts {
         Stream.of(
             new Conflict(EnumSet.of(ABD), Dimension.ELECTION.features(), "abd has no leader"),
             new Conflict(EnumSet.of(ABD), EnumSet.range(HOSTS, STRANGERS), "abd has no log"),
+            new Conflict(EnumSet.of(ABD, SIZE_1), EnumSet.of(SITES, SITE_RULE),
+                "a limit of the simulator: its sites need a log and two nodes"),
+            new Conflict(EnumSet.of(SITE_RULE), Dimension.QUORUMS.features(),
+                "a run begins with one"),
+            new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS, WITNESS), EnumSet.of(SITE_RULE),
+                "their own quorums make these variants"),
+            new Conflict(EnumSet.of(FINALIZING), EnumSet.of(SITES, SITE_RULE),
+                "sites need the level that is finalized"),
             new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS, WITNESS), Dimension.QUORUMS.features(),
                 "their own quorums make these variants"),
             new Conflict(EnumSet.of(CHEAP_PAXOS, VERTICAL_PAXOS, WITNESS), EnumSet.of(LEASE),

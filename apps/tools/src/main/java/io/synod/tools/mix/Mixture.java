@@ -1,14 +1,17 @@
 package io.synod.tools.mix;
 
+import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
+import io.synod.quorum.Distances;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.ModuleSwaps;
 import io.synod.testkit.simulator.SimulatedProgram;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
@@ -18,6 +21,7 @@ import io.synod.testkit.simulator.fault.FaultGroups;
 import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.node.SeededTiming;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.quorum.RandomSites;
 import io.synod.testkit.simulator.run.ClusterBuilder;
 import io.synod.testkit.simulator.run.Finalizing;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -64,6 +68,11 @@ public final class Mixture {
     draw(Feature.GOALS, has(Feature.MEMBER_CHANGES) && stream("goals").nextBoolean());
     draw(Feature.SWAPS, stream("swaps").chance(0.3));
     draw(Feature.TIMING, stream("timing").chance(0.15));
+    draw(Feature.SITES, stream("sites").chance(0.6));
+    if (has(Feature.SITES) && stream("rule").chance(0.6)
+        && features.removeAll(Dimension.QUORUMS.features())) {
+      features.add(Feature.SITE_RULE);
+    }
   }
 
   /** Whether it tries the whole ranges of the timing keys, without faults. */
@@ -144,8 +153,9 @@ public final class Mixture {
   }
 
   Variant variant(Variants variants) {
-    Variant named = variants.named(of(Dimension.VARIANT).orElseThrow().label());
-    Optional<String> quorums = of(Dimension.QUORUMS).map(family -> quorums(family, named));
+    Variant named = sites().in(variants.named(of(Dimension.VARIANT).orElseThrow().label()));
+    Optional<String> quorums = has(Feature.SITE_RULE) ? Optional.of(rule(named))
+        : of(Dimension.QUORUMS).map(family -> quorums(family, named));
     Optional<String> election = of(Dimension.ELECTION).map(Feature::label);
     Variant voting =
         quorums.map(spec -> variants.with(named, Slot.QUORUM.key(), spec)).orElse(named);
@@ -159,6 +169,16 @@ public final class Mixture {
     return new Variant(name, all.passive(), all.register(), all.consensus(), all.election(),
         all.broadcast(), all.quorum(), all.reconfig(), all.otherQuorums(),
         VariantMarks.marked(settings, has(Feature.ABD), true));
+  }
+
+  private SimulatedSites sites() {
+    return !has(Feature.SITES) ? new SimulatedSites(List.of(), Distances.NONE)
+        : has(Feature.HOSTS) ? SimulatedSites.OF_HOSTS : RandomSites.draw(stream("places"), size());
+  }
+
+  private String rule(Variant variant) {
+    return RandomSites.rule(stream("quorums"),
+        ClusterBuilder.initial(variant, members()).members().stream().map(Seat::of).toList());
   }
 
   private String quorums(Feature family, Variant variant) {

@@ -21,13 +21,18 @@ public final class NamespaceNetwork implements Network {
 
   public NamespaceNetwork(int nodes) {
     this.nodes = nodes;
-    Programs.run("ip", "link", "set", "lo", "up");
+    startLoopback();
     Programs.run("ip", "link", "add", BRIDGE, "type", "bridge");
     Programs.run("ip", "address", "add", HOST + "/24", "dev", BRIDGE);
     Programs.run("ip", "link", "set", BRIDGE, "up");
     for (int i = 0; i < nodes; i++) {
       connect(i);
     }
+  }
+
+  /** It is down in a new namespace. */
+  public static void startLoopback() {
+    Programs.run("ip", "link", "set", "lo", "up");
   }
 
   private static void connect(int node) {

@@ -1,5 +1,6 @@
 package io.synod.tools.network;
 
+import io.synod.commands.site.SiteLayout;
 import io.synod.testkit.cluster.TcpProxy;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -7,12 +8,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * Reads the first message of a connection to a node. It names the node that has opened the
  * connection, so each direction between two nodes can be interrupted alone.
  */
-record NodeHandshake(int node, Links links) implements TcpProxy.Handshake {
+record NodeHandshake(int node, Links links, SiteLayout sites) implements TcpProxy.Handshake {
   /** Before the names in the first message: magic, versions, kind, incarnation, frame limit. */
   static final int FIXED = 19;
   private static final int MAX_HELLO = 4096;
@@ -28,8 +30,17 @@ record NodeHandshake(int node, Links links) implements TcpProxy.Handshake {
     int from = sender(ByteBuffer.wrap(hello));
     links.pass(from, node, length, false);
     server.write(ByteBuffer.allocate(Integer.BYTES + length).putInt(length).put(hello).array());
-    return (answer, bytes, wereWaiting) ->
+    return new TcpProxy.Gate() {
+      @Override
+      public void pass(boolean answer, int bytes, boolean wereWaiting) throws InterruptedException {
         links.pass(answer ? node : from, answer ? from : node, bytes, wereWaiting);
+      }
+
+      @Override
+      public Duration delay() {
+        return sites.roundTrip(from, node).dividedBy(2);
+      }
+    };
   }
 
   /** Reads "n2" as 1. */

@@ -1,5 +1,6 @@
 package io.synod.tools.network;
 
+import io.synod.commands.site.SiteLayout;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.TcpProxy;
@@ -19,11 +20,16 @@ public final class ProxyNetwork implements Network {
   private final Links links;
 
   public ProxyNetwork(int nodes) {
+    this(nodes, SiteLayout.NONE);
+  }
+
+  /** With the round trips between those sites. */
+  public ProxyNetwork(int nodes, SiteLayout sites) {
     ports = FreePorts.find(PORTS * nodes);
     links = new Links(nodes);
     for (int i = 0; i < nodes; i++) {
       NodeAddresses own = addresses(i);
-      proxies.add(new TcpProxy(own.member(), own.listen(), new NodeHandshake(i, links)));
+      proxies.add(new TcpProxy(own.member(), own.listen(), new NodeHandshake(i, links, sites)));
     }
   }
 

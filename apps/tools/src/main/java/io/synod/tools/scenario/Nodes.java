@@ -2,6 +2,7 @@ package io.synod.tools.scenario;
 
 import io.synod.api.membership.Seat;
 import io.synod.api.replication.StateMachine;
+import io.synod.commands.site.SiteLayout;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.NodeStarter;
@@ -22,6 +23,7 @@ public final class Nodes {
   private Supplier<StateMachine> machines = CountingMachine::new;
   private NodeStarter starter = new SynodStarter();
   private Optional<Wiring> wiring = Optional.empty();
+  private SiteLayout sites = SiteLayout.NONE;
   private Optional<Seat> witness = Optional.empty();
 
   Nodes(Run run, int members) {
@@ -56,6 +58,11 @@ public final class Nodes {
     return this;
   }
 
+  public Nodes sites(SiteLayout other) {
+    sites = other;
+    return this;
+  }
+
   public Nodes witness(Seat seat) {
     witness = Optional.of(seat);
     return this;
@@ -67,6 +74,7 @@ public final class Nodes {
     LocalCluster cluster = run.own(new LocalCluster(name, members,
         wiring.orElseGet(() -> Wiring.direct(members)), run.directory(), keys, machines, starter));
     witness.ifPresent(cluster::witness);
+    cluster.sites(sites);
     cluster.start();
     cluster.awaitLeader();
     return cluster;

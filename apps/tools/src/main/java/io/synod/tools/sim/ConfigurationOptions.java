@@ -6,11 +6,15 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.commands.cli.CommandFailedException;
+import io.synod.commands.node.ClusterLayout;
 import io.synod.commands.node.ConfigurationLoader;
 import io.synod.commands.node.OptionValues;
+import io.synod.commands.site.SiteLayout;
+import io.synod.commands.site.SiteOptions;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.VariantLookup;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
 import io.synod.testkit.simulator.Variants;
@@ -27,12 +31,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that simulate a configuration instead of a named variant. */
 final class ConfigurationOptions {
   /** The numbers of nodes with which a variant is checked if none is given, until one fits. */
   private static final List<Integer> SIZES = List.of(3, 5, 4, 6, 7, 8, 9, 2);
+  private static final int MAX_IN_SITES = 9;
   private static final Seat BUCKET = Seat.parse("witness@s3://bucket/witness=auxiliary");
 
   @Option(names = "--config", paramLabel = "FILE",
@@ -44,7 +52,15 @@ final class ConfigurationOptions {
           + " plugins in jars can be chosen, too")
   private Map<String, String> overrides = new LinkedHashMap<>();
 
+  @Mixin
+  private SiteOptions sites = new SiteOptions();
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  private SiteLayout layout = SiteLayout.NONE;
 
   /** The warnings about the configurations of all simulations so far, each once. */
   Set<String> warnings() {
@@ -63,7 +79,7 @@ final class ConfigurationOptions {
 
   /** Whether the user has given any of these options. */
   boolean given() {
-    return file != null || !overrides.isEmpty();
+    return file != null || !overrides.isEmpty() || sites.isGiven();
   }
 
   /** What is simulated; {@code nodes} is 0 if each seed draws their number. */
@@ -92,12 +108,17 @@ final class ConfigurationOptions {
     keys.remove("synod.variant");
     election.ifPresent(name -> keys.put(Slot.ELECTION.key(), name));
     try {
+      if (file == null || sites.hasSites()) {
+        layout = sites.layout(spec, MAX_IN_SITES);
+      }
+      int wanted = layout.isEmpty() ? nodes : layout.sites().size();
       if (file == null) {
-        return new Configured(withoutFile(variant.orElseThrow(), keys, nodes), nodes);
+        return new Configured(withoutFile(variant.orElseThrow(), keys, wanted), wanted);
       }
       variant.ifPresent(name -> keys.put("synod.variant", name));
       NodeConfig written = ConfigurationLoader.withoutKeys(file, keys);
-      int members = nodes == 0 ? written.members().size() : nodes;
+      int members = wanted == 0 ? written.members().size() : wanted;
+      layout = layout.isEmpty() ? sites.layoutOf(written.initialConfiguration()) : layout;
       List<Seat> witnesses = written.initialConfiguration().passive().stream()
           .filter(member -> member.role() == Role.AUXILIARY).map(Seat::of).toList();
       NodeConfig config = load(written.variant(), keys, members, witnesses);
@@ -131,19 +152,20 @@ final class ConfigurationOptions {
     Map<String, String> keys = new LinkedHashMap<>(given);
     if (!witnesses.isEmpty()) {
       keys.putIfAbsent("synod.members", Stream.concat(
-          IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i + "@n" + i + ":7371"),
-          witnesses.stream().map(Seat::toString)).collect(Collectors.joining(",")));
+          IntStream.range(0, nodes).mapToObj(
+              i -> layout.place(i, Seat.parse("n" + (i + 1) + "@n" + (i + 1) + ":7371"))),
+          layout.place(witnesses).stream()).map(Seat::toString).collect(Collectors.joining(",")));
     }
-    NodeConfig config =
-        ConfigurationLoader.ofVariant(variant, nodes, Optional.ofNullable(file), keys);
+    NodeConfig config = ConfigurationLoader.of(
+        new ClusterLayout(variant, nodes, layout), Optional.ofNullable(file), keys);
     warnings.addAll(config.warnings());
     return config;
   }
 
-  private static Variant variant(String name, NodeConfig config, NodeConfig written) {
+  private Variant variant(String name, NodeConfig config, NodeConfig written) {
     String passive = written.initialConfiguration().passive().stream().map(Member::acceptor)
         .map(address -> address.getScheme()).findFirst().orElse("none");
-    return new Variant(
+    return new SimulatedSites(layout.sites(), layout.distances()).in(new Variant(
         name, passive,
         config.module(Slot.REGISTER, Plugins.Register.class),
         config.module(Slot.CONSENSUS, Plugins.Consensus.class),
@@ -152,7 +174,7 @@ final class ConfigurationOptions {
         config.module(Slot.QUORUM, Plugins.Quorum.class),
         config.module(Slot.RECONFIG, Plugins.Reconfig.class),
         config::quorum, VariantMarks.marked(config.settings(), config.variant().keepsRegisters(),
-            !config.variant().base().equals(config.variant().name())));
+            !config.variant().base().equals(config.variant().name()))));
   }
 
   /** These options as text, each after a space. */
@@ -164,6 +186,6 @@ final class ConfigurationOptions {
         text.append(" -D ").append(FailureReport.word(key + "=" + value));
       }
     });
-    return text.toString();
+    return text + sites.replay();
   }
 }

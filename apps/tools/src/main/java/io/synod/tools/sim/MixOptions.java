@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
 /** The option for runs whose seeds draw their features. */
 final class MixOptions {
   private static final List<String> DRAWN = List.of("--variant", "--election", "--config", "-D",
-      "--reconfigure", "--change-variant", "--state-on-disk", "--hosts");
+      "--reconfigure", "--change-variant", "--state-on-disk", "--hosts", "--sites",
+      "--round-trips");
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;

@@ -5,7 +5,10 @@ import io.synod.commands.cli.ExitCodes;
 import io.synod.commands.cli.JsonLine;
 import io.synod.commands.cli.Table;
 import io.synod.commands.cli.Tool;
+import io.synod.commands.node.ClusterLayout;
 import io.synod.commands.node.ConfigurationLoader;
+import io.synod.commands.site.SiteLayout;
+import io.synod.commands.site.SiteOptions;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
@@ -41,6 +44,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -83,6 +87,9 @@ public final class TortureCommand implements Tool {
       description = "members; one more server replaces them from time to time"
           + " (default: 2 for witness and vertical-paxos, otherwise 3)")
   private Integer nodes;
+
+  @Mixin
+  private SiteOptions sites;
 
   @Option(names = "--hosts", paramLabel = "N",
       description = "tests 3 to 9 hosts with 8 shards of the variant (-D synod.kv.shards), while"
@@ -191,24 +198,32 @@ public final class TortureCommand implements Tool {
 
   private FaultChoice choose(TorturePlan plan, Optional<String> noDisks) {
     Subject subject = plan.subject();
-    FaultChoice choice = FaultChoice.of(faults, subject, noDisks);
+    FaultChoice choice = FaultChoice.of(faults, plan, noDisks);
     if (subject.keysOfVariant().isEmpty() || subject.witness().isPresent() || hosts != null) {
       return choice;
     }
     NodeConfig config = ConfigurationLoader.checked(
-        subject.variant(), plan.nodes(), subject.keys(), spec.commandLine().getErr());
+        new ClusterLayout(subject.variant(), plan.nodes(), plan.sites()), subject.keys(),
+        spec.commandLine().getErr());
     return CompositionProperties.of(config).tolerates() > 0 ? choice
         : choice.withoutLossOfVotes(subject);
   }
 
   private List<TorturePlan> plans() {
+    SiteLayout layout = sites.layout(spec, MAX_NODES);
+    if (!layout.isEmpty()) {
+      if (hosts != null || earlier != null) {
+        throw CommandFailedException.usage("--sites: not possible with --hosts or --upgrade-from");
+      }
+      nodes = layout.sites().size();
+    }
     List<Subject> subjects = subjects();
     Duration time = Duration.ofMillis(Math.round(minutes * MINUTE_MILLIS / subjects.size()));
     long first = seed == null ? new Random().nextInt(MAX_SEEDS) : seed;
     return IntStream.range(0, subjects.size()).mapToObj(i -> new TorturePlan(
         subjects.get(i), nodes(subjects.get(i)), clients, time,
         new RecoveryTimeout(Duration.ofSeconds(timeLimit)), first + i,
-        Optional.ofNullable(earlier))).toList();
+        Optional.ofNullable(earlier), layout)).toList();
   }
 
   private List<Subject> subjects() {
@@ -261,8 +276,7 @@ public final class TortureCommand implements Tool {
     });
     int servers = plan.nodes() + 1;
     Optional<CheckResult> check;
-    try (Network network =
-            sandbox ? new NamespaceNetwork(servers) : new ProxyNetwork(servers);
+    try (Network network = network(servers, plan.sites(), sandbox);
         TortureCluster cluster = new TortureCluster(plan, network, directory, sandbox)) {
       check = new TortureRun(plan, cluster, network, timeline)
           .run(choice);
@@ -275,6 +289,16 @@ public final class TortureCommand implements Tool {
       out.println("the files of the nodes, their logs and the history: " + directory);
     }
     return result;
+  }
+
+  /** Not every kernel can delay packets, so proxies add the round trips. */
+  private static Network network(int servers, SiteLayout sites, boolean sandbox) {
+    if (sandbox && sites.distances().isEmpty()) {
+      return new NamespaceNetwork(servers);
+    } else if (sandbox) {
+      NamespaceNetwork.startLoopback();
+    }
+    return new ProxyNetwork(servers, sites);
   }
 
   private void print(PrintWriter out, List<TortureResult> results) {

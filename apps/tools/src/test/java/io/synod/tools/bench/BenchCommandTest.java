@@ -60,6 +60,17 @@ class BenchCommandTest {
   }
 
   @Test
+  void measuresEachSiteBesideItsPrediction() throws IOException {
+    assertThat(bench("--sites", "eu=2,us=1,ap=1", "--round-trips", "eu:us=4ms,10ms", "--variant",
+        "sites:write=2/1", "--outstanding", "1", "--seconds", "0.2", "--json"))
+        .as(err.toString()).isZero();
+
+    assertThat(json().findValuesAsText("site")).containsExactly("ap", "eu", "us");
+    assertThat(json().findValues("predictedMillis")).extracting(JsonNode::asDouble)
+        .containsExactly(14.0, 4.0, 8.0);
+  }
+
+  @Test
   void comparesTypedCommandsWithBytes() throws IOException {
     assertThat(bench("--typed", "1000", "--seconds", "0.1", "--json")).as(err.toString()).isZero();
 

@@ -10,6 +10,8 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.commands.site.SiteLayout;
+import io.synod.quorum.Distances;
 import io.synod.security.SecuritySettings;
 import io.synod.server.Main;
 import io.synod.server.kv.KeyValueMachine;
@@ -83,6 +85,20 @@ class DashboardTest {
   private void shows(String selector, String text) {
     await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(browser.evaluate(
         "document.querySelector('" + selector + "').innerText")).contains(text));
+  }
+
+  @Test
+  void eachSiteSaysWhatItsLossMeans(@TempDir Path files) throws Exception {
+    try (LocalCluster placed = new LocalCluster("sites", 3, 0, files, Map.of(),
+        KeyValueMachine::new, new SynodStarter())) {
+      placed.sites(new SiteLayout(List.of("eu", "eu", "us"), Distances.NONE));
+      placed.start();
+      admin = new AdminServer(placed.node(placed.awaitLeader()), metrics, Settings.DEFAULTS);
+      browser.open(URI.create("http://127.0.0.1:" + admin.start(new PeerAddress("127.0.0.1", 0))));
+      shows("#members", "us/n3");
+      shows("#sites .good", "Site us");
+      shows("#sites .bad", "acknowledged commands can be lost");
+    }
   }
 
   @Test

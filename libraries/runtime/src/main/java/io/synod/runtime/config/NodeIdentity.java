@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 
 /** Reads the id of the node, the first members and the address to listen on; reports errors. */
 final class NodeIdentity {
-  private static final Pattern ANOTHER_MEMBER = Pattern.compile("[\\s;|][\\w.-]+@[^\\s;@]*:");
+  private static final Pattern ANOTHER_MEMBER = Pattern.compile("[\\s;|][\\w./-]+@[^\\s;@]*:");
 
   private final Settings settings;
   private final Function<Setting<?>, String> where;

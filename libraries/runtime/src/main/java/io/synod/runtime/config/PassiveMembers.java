@@ -64,7 +64,7 @@ public final class PassiveMembers implements ChangePlanner.Places {
   }
 
   private String place(Member member) {
-    return ((Plugins.Passive) schemes.get(member.acceptor().getScheme())).place(member.acceptor());
+    return ((Plugins.Passive) schemes.get(member.acceptor().getScheme())).place(member.address());
   }
 
   /** A path allows everything below it; a host without a port allows every port. */
@@ -91,7 +91,7 @@ public final class PassiveMembers implements ChangePlanner.Places {
           + " at " + member.displayAddress() + "; known: " + String.join(", ", schemes.keySet())
           + OptionalArtifacts.hint(scheme, schemes.keySet()));
     }
-    return plugin.validationError(member.acceptor())
+    return plugin.validationError(member.address())
         .or(() -> plugin.validate(settings).stream().reduce((one, next) -> one + "; " + next))
         .map(error -> member.id() + " at " + member.displayAddress() + ": " + error);
   }

@@ -80,7 +80,7 @@ final class UnusedKeys {
       return Optional.of("with " + Slot.ELECTION.key() + " = " + election.name() + " only "
           + election.fixedLeader(settings).orElseThrow() + " leads; choose another election");
     }
-    return LeaderPreference.of(settings).order().isEmpty()
+    return LeaderPreference.names(settings).isEmpty()
         ? Optional.of(LeaderPreference.PREFER.key() + " names no member") : Optional.empty();
   }
 

@@ -131,7 +131,7 @@ final class GroupRestore {
   }
 
   private boolean canReturn(Shape shape) {
-    return shape.passives().isEmpty() && (standsAlone(shape)
+    return shape.passives().isEmpty() && !shape.hasSites() && (standsAlone(shape)
         ? host.parts().shapes().canBeRestored(shape)
         : VariantText.mayHavePath(shape.variant())
             || host.parts().shapes().canBeRestored(shape.unresolved()));

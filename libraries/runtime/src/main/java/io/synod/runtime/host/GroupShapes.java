@@ -20,6 +20,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
+import io.synod.host.directory.Zones;
 import io.synod.node.settings.RegisterKind;
 import io.synod.node.variant.ComposedVariant;
 import io.synod.reconfig.rules.NodeTraits;
@@ -38,6 +39,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,6 +72,34 @@ final class GroupShapes {
     ComposedVariant variant = refusing("", () -> host.variant(spec.variant()));
     return made.computeIfAbsent(List.of(spec.variant(), variant, spec.copies(), spec.passives()),
         first -> ofNew(spec, variant));
+  }
+
+  /** For a group whose quorums need sites. It has all its copies from the start. */
+  Administration.Shapes ofNew(GroupSpec spec, Zones zones) {
+    ComposedVariant variant = refusing("", () -> host.variant(spec.variant()));
+    spec.passives().forEach(this::refuseUnlessAllowed);
+    Map<String, String> chosen = keys.chosenBy(variant);
+    HostedVariant hosted = hosted(spec.variant(), chosen);
+    Shape shape = hosted.shape(
+        spec.copies() > 0 ? spec.copies() : hosted.usualCopies(spec.passives()), spec.passives());
+    return inSites(zones.choices(shape.roles().size(), spec.hosts(), spec.name()), sites ->
+        made.computeIfAbsent(List.of(variant, shape.in(sites)), first -> {
+          Shape full = resolved(shape.in(sites), variant, chosen);
+          return (hosts, resolved) -> full;
+        }));
+  }
+
+  /** Tries no sites, and then each choice. If all are refused, the last refusal counts. */
+  private static <T> T inSites(List<List<String>> choices, Function<List<String>, T> attempt) {
+    List<String> sites = List.of();
+    for (List<String> next : choices) {
+      try {
+        return attempt.apply(sites);
+      } catch (IllegalArgumentException refusal) {
+        sites = next;
+      }
+    }
+    return attempt.apply(sites);
   }
 
   private Administration.Shapes ofNew(GroupSpec spec, ComposedVariant variant) {
@@ -133,11 +164,15 @@ final class GroupShapes {
   }
 
   /** For groups with these entries. */
-  List<Administration.NewShape> changed(List<GroupEntry> groups, HostChange.Configure change) {
-    Map<Shape, Shape> changed = new HashMap<>();
+  List<Administration.NewShape> changed(
+      List<GroupEntry> groups, HostChange.Configure change, Zones zones) {
+    Map<List<Object>, Shape> changed = new HashMap<>();
     return groups.stream().map(group -> {
       try {
-        Shape after = changed.computeIfAbsent(group.shape(), before -> changed(before, change));
+        IntFunction<List<List<String>>> sites =
+            copies -> zones.choices(copies, group.layout().hosts(), group.id().name());
+        Shape after = changed.computeIfAbsent(List.of(group.shape(), group.layout().hosts()),
+            first -> changed(group.shape(), change, sites));
         group.layout().all().forEach(copy -> configs.usable(group.shapeOf(copy)));
         NodeTraits traits = template(after).rules().rules().node();
         return new Administration.NewShape(group, after, traits.stable() && traits.durable());
@@ -149,6 +184,12 @@ final class GroupShapes {
 
   /** {@code before} is resolved. */
   Shape changed(Shape before, HostChange.Configure change) {
+    return changed(before, change, copies -> List.of());
+  }
+
+  /** {@code choices} has the sites that so many copies could get, if the quorums need some. */
+  private Shape changed(
+      Shape before, HostChange.Configure change, IntFunction<List<List<String>>> choices) {
     ResolvedVariant old = before.resolved().orElseThrow();
     Optional<ComposedVariant> variant =
         change.variant().map(name -> refusing("", () -> host.variant(name)));
@@ -168,10 +209,11 @@ final class GroupShapes {
     }
     Shape shape = hosted.shape(
         change.copies() > 0 ? change.copies() : hosted.copiesAfter(before, passives), passives);
-    Shape after = variant.isPresent() ? resolved(shape, variant.get(), chosen)
-        : checked(shape.with(change.quorum().map(this::spec)
+    Shape after = inSites(choices.apply(shape.roles().size()), sites -> variant.isPresent()
+        ? resolved(shape.in(sites), variant.get(), chosen)
+        : checked(shape.in(sites).with(change.quorum().map(this::spec)
             .filter(spec -> !spec.equals(old.quorum())).map(spec -> keys.withQuorum(old, spec))
-            .orElse(old)));
+            .orElse(old))));
     requireSameStores(before, after);
     return after;
   }
@@ -212,8 +254,9 @@ final class GroupShapes {
   }
 
   boolean canBeRestored(Shape shape) {
-    // If it is not usable, the attempt reports the error.
-    return configs.usable(shape).map(its -> GroupBackup.fits(its.config())).orElse(true);
+    // It begins with one copy, in one site. If it is not usable, the attempt reports the error.
+    return !shape.hasSites()
+        && configs.usable(shape).map(its -> GroupBackup.fits(its.config())).orElse(true);
   }
 
   /** The roles follow from the plugins, before any configuration can be resolved. */
@@ -254,7 +297,11 @@ final class GroupShapes {
   }
 
   private static String cannotHave(Shape shape) {
-    return "a group cannot have " + shape.roles().size() + " replicas of " + shape.label() + ": ";
+    boolean lacksZones = shape.sites().isEmpty() && Stream.of(shape.variant(), shape.label())
+        .anyMatch(name -> name.contains("sites:"));
+    return "a group cannot have " + shape.roles().size() + " replicas of " + shape.label()
+        + (lacksZones ? " unless as many hosts are up that have a synod.host.zone, such as eu"
+            : shape.sites().isEmpty() ? "" : " in the zones " + shape.sites()) + ": ";
   }
 
   private static <T> T refusing(String what, Attempt<T> attempt) {

@@ -16,6 +16,7 @@ import io.synod.api.node.UpgradeStatus;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.Zones;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.ClusterBackup;
 import io.synod.runtime.host.backup.ClusterRestore;
@@ -150,21 +151,29 @@ final class HostHandle implements ServerHost, PortOwner {
   private CompletionStage<Administration.NewGroup> prepared(GroupSpec group) {
     Objects.requireNonNull(group, "group");
     ReplicaParts parts = host.parts();
-    return CompletableFuture.supplyAsync(() -> {
-      Supplier<Administration.Shapes> shapes =
-          GroupShapes.outcome(() -> parts.shapes().ofNew(group));
-      // A group that exists needs no file any more. Only the master can say that it does not.
-      return new Administration.NewGroup(group,
-          (hosts, resolved) -> shapes.get().of(hosts, resolved),
-          parts.random().nextLong(), false);
-    }, parts.background());
+    return CompletableFuture.supplyAsync(() -> parts.shapes().ofNew(group), parts.background())
+        .exceptionallyCompose(refused -> inZones(group)).thenApply(
+            shapes -> new Administration.NewGroup(group, shapes, parts.random().nextLong(), false));
+  }
+
+  /** The quorums of a group that was refused may only lack sites. */
+  private CompletionStage<Administration.Shapes> inZones(GroupSpec group) {
+    return host.<Zones>ask(request -> host.core().administration().zones(group, request))
+        .thenApplyAsync(zones -> {
+          Supplier<Administration.Shapes> shapes =
+              GroupShapes.outcome(() -> host.parts().shapes().ofNew(group, zones));
+          // A group that exists needs no file any more. Only the master can say that it does not.
+          return (hosts, resolved) -> shapes.get().of(hosts, resolved);
+        }, host.parts().background());
   }
 
   private CompletionStage<List<Administration.NewShape>> prepared(HostChange.Configure change) {
     return host.<List<GroupEntry>>ask(
             request -> host.core().administration().changeable(change.groups(), request))
-        .thenApplyAsync(
-            groups -> host.parts().shapes().changed(groups, change), host.parts().background());
+        .thenCombineAsync(
+            host.<Zones>ask(request -> request.done(host.core().administration().zones())),
+            (groups, zones) -> host.parts().shapes().changed(groups, change, zones),
+            host.parts().background());
   }
 
   private CompletionStage<List<GroupPlan>> plan(List<Administration.NewShape> shapes) {

@@ -52,6 +52,21 @@ class VariantFileTest {
     return Files.write(directory.resolve(name), List.of(lines));
   }
 
+  /** The manual of e2ad90da had its readers write such a file. */
+  @Test
+  void aFileNamedSitesHidesTheQuorumsOfThatName() throws Exception {
+    write("sites.properties", "synod.quorum = flexible:write=1");
+    assertThat(node(Map.of(), "synod.variant = sites").initialConfiguration().quorum())
+        .isEqualTo("flexible:write=1");
+  }
+
+  @Test
+  void aRuleInAMixtureKeepsAllItsTerms() throws Exception {
+    assertThat(node(Map.of("synod.members", "a/n1@h:1, b/n2@h:2, c/n3@h:3"),
+        "synod.variant = paxos+sites:write=2/1+majority+lease").initialConfiguration().quorum())
+        .isEqualTo("sites:write=2/1+majority");
+  }
+
   private NodeConfig node(Map<String, String> overrides, String... lines) throws Exception {
     Path file = write("n1.properties", String.join("\n", lines), NODE);
     return NodeConfig.resolve(

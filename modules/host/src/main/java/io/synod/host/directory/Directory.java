@@ -272,7 +272,10 @@ public final class Directory implements StateMachine {
         "the group " + group.id().name() + " cannot have its copies at " + hosts);
     IntPredicate stays = i -> i < old.copies().size() && i != order.renewed()
         && old.copies().get(i).host().equals(hosts.get(i));
-    IntStream.range(0, hosts.size()).filter(stays.negate()).forEach(i -> host(hosts.get(i)));
+    IntStream.range(0, hosts.size()).filter(stays.negate()).forEach(i -> {
+      host(hosts.get(i));
+      new HostChoice(entries, entries.loads(), hosts).requireSite(hosts.get(i), group.shape(), i);
+    });
     List<Copy> copies = IntStream.range(0, hosts.size())
         .mapToObj(i -> stays.test(i) ? old.copies().get(i) : newCopy(hosts.get(i))).toList();
     put(group, new Layout(copies, old.all().stream().filter(c -> !copies.contains(c)).toList(),

@@ -149,8 +149,7 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
 
   /** The members that the group should have, besides passive acceptors. */
   public List<Seat> seats() {
-    return IntStream.range(0, layout.copies().size())
-        .mapToObj(i -> layout.copies().get(i).seat(shape.roles().get(i))).toList();
+    return shape.processes(layout.copies());
   }
 
   public GroupInfo info() {

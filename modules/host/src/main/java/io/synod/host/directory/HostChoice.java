@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses the host for a copy: first by zone, then by the number of copies, then by name. */
@@ -28,13 +31,14 @@ public final class HostChoice {
 
   /**
    * The hosts among which an order lets the master choose: the healthiest that suffice for that
-   * shape, and those of the {@code given} ones that are up.
+   * shape, and those of the {@code given} ones that are up. With sites, any may be needed.
    */
   public static List<NodeId> offered(
       Entries entries, Placer.Absences hosts, List<NodeId> given, Shape shape) {
     for (List<NodeId> healthy : List.of(hosts.well(), hosts.usable())) {
       HostChoice choice = new HostChoice(entries, entries.loads(), healthy);
-      if (given.size() + choice.free(given, shape).count() >= shape.roles().size()) {
+      if (shape.sites().isEmpty()
+          && given.size() + choice.free(given, shape).count() >= shape.roles().size()) {
         return hosts.live().stream()
             .filter(host -> healthy.contains(host) || given.contains(host)).toList();
       }
@@ -50,10 +54,23 @@ public final class HostChoice {
     return serving.stream().anyMatch(host -> host.name().equals(name));
   }
 
-  /** The best host besides those that have the other copies. */
-  Optional<NodeId> beside(List<NodeId> others, Shape shape) {
-    return free(others, shape).min(Comparator.<NodeId>comparingLong(host -> inZoneOf(host, others))
-        .thenComparingInt(loads::copies));
+  /** The best host for the copy at that position, besides those that have the other copies. */
+  Optional<NodeId> beside(List<NodeId> others, Shape shape, int position) {
+    return free(others, shape).filter(host -> isInSite(host, shape, position)).min(Comparator
+        .<NodeId>comparingLong(host -> inZoneOf(host, others)).thenComparingInt(loads::copies));
+  }
+
+  boolean isInSite(NodeId host, Shape shape, int position) {
+    return shape.allows(position, zone(host));
+  }
+
+  /** Refuses a host that is not in the site of the copy at that position. */
+  void requireSite(NodeId host, Shape shape, int position) {
+    if (!isInSite(host, shape, position)) {
+      throw new IllegalArgumentException("that replica must be in the zone "
+          + shape.sites().get(position) + ", and " + host + " is not. The quorums of the group"
+          + " count on its zones " + shape.sites());
+    }
   }
 
   private Stream<NodeId> free(List<NodeId> others, Shape shape) {
@@ -94,30 +111,36 @@ public final class HostChoice {
     if (first.size() > copies || first.stream().distinct().count() < first.size()) {
       throw new IllegalArgumentException(copies + " copies cannot be at " + first);
     }
-    List<NodeId> hosts = completed(first, shape);
-    if (first.isEmpty()) {
+    SortedMap<Integer, NodeId> given = new TreeMap<>();
+    first.forEach(host -> given.put(given.size(), host));
+    given.forEach((position, host) -> requireSite(host, shape, position));
+    List<NodeId> hosts = completed(given, shape);
+    if (first.isEmpty() && shape.sites().isEmpty()) {
       hosts.sort(Comparator.comparingInt(loads::leaders));
     }
     return hosts;
   }
 
-  /** These hosts, and the best others for the copies of that shape. */
-  List<NodeId> completed(List<NodeId> first, Shape shape) {
+  /** These hosts at their positions, and the best others for the copies of that shape. */
+  List<NodeId> completed(SortedMap<Integer, NodeId> given, Shape shape) {
+    SortedMap<Integer, NodeId> hosts = new TreeMap<>(given);
+    IntStream.range(0, shape.roles().size()).filter(i -> !given.containsKey(i)).forEach(
+        position -> hosts.put(position, beside(List.copyOf(hosts.values()), shape, position)
+            .orElseThrow(() -> shortage(shape, position))));
+    return new ArrayList<>(hosts.values());
+  }
+
+  private IllegalArgumentException shortage(Shape shape, int position) {
+    serving.forEach(host -> requirePlugins(host, shape));
     int copies = shape.roles().size();
-    List<NodeId> hosts = new ArrayList<>(first);
-    while (hosts.size() < copies) {
-      Optional<NodeId> next = beside(hosts, shape);
-      if (next.isEmpty()) {
-        serving.forEach(host -> requirePlugins(host, shape));
-      }
-      hosts.add(next.orElseThrow(() -> serving.size() < copies
-          ? new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
-              + " drained, but there are " + serving.stream().map(HostEntry::name).toList()
-              // Sessions store a refusal, so all releases that read the order need the same text.
-              + (shape.resolved().isEmpty() ? "" : ". Add a host, or ask for fewer copies"))
-          : full("the hosts have")));
+    if (serving.size() < copies) {
+      return new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
+          + " drained, but there are " + serving.stream().map(HostEntry::name).toList()
+          // Sessions store a refusal, so all releases that read the order need the same text.
+          + (shape.resolved().isEmpty() ? "" : ". Add a host, or ask for fewer copies"));
     }
-    return hosts;
+    return shape.sites().isEmpty() ? full("the hosts have") : new IllegalArgumentException(
+        "no further host in the zone " + shape.sites().get(position) + " is up and has room");
   }
 
   /** Refuses a host that cannot take a copy now. */

@@ -128,8 +128,9 @@ public final class Placer {
     return entries.host(name).filter(host -> host.duty() == HostEntry.Duty.DRAINING).isPresent();
   }
 
-  private Optional<NodeId> placeBeside(List<NodeId> others, Shape shape) {
-    return choice.beside(others, shape).or(() -> lastResort.beside(others, shape));
+  private Optional<NodeId> placeBeside(List<NodeId> others, Shape shape, int position) {
+    return choice.beside(others, shape, position)
+        .or(() -> lastResort.beside(others, shape, position));
   }
 
   private boolean isLost(GroupEntry group, Copy copy) {
@@ -148,7 +149,8 @@ public final class Placer {
       for (int i = 0; i < copies.size() && mayMove(group); i++) {
         if (mustGo.test(group, copies.get(i))) {
           int position = i;
-          placeBeside(others(group, i), group.shape()).or(() -> emptiedHost(copies.get(position)))
+          placeBeside(others(group, i), group.shape(), i)
+              .or(() -> emptiedHost(group, position))
               .ifPresent(host -> move(group, position, host));
         }
       }
@@ -156,8 +158,10 @@ public final class Placer {
   }
 
   /** Also if it is drained or full: until the copy is replaced, each move may wait for it. */
-  private Optional<NodeId> emptiedHost(Copy copy) {
+  private Optional<NodeId> emptiedHost(GroupEntry group, int position) {
+    Copy copy = group.layout().copies().get(position);
     return entries.host(copy.host()).map(HostEntry::name)
+        .filter(host -> choice.isInSite(host, group.shape(), position))
         .filter(host -> absences.live().contains(host) && !entries.exists(copy));
   }
 
@@ -175,7 +179,7 @@ public final class Placer {
   private void grow(GroupEntry group) {
     List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
     for (int i = hosts.size(); i < group.shape().roles().size(); i++) {
-      placeBeside(hosts, group.shape()).ifPresent(hosts::add);
+      placeBeside(hosts, group.shape(), i).ifPresent(hosts::add);
     }
     if (hosts.size() == group.shape().roles().size()) {
       order(group, hosts, -1, group.layout().leader());
@@ -183,7 +187,7 @@ public final class Placer {
     }
   }
 
-  /** Moves a copy to an emptier zone, or to a host that has at least two copies less. */
+  /** Moves a copy to its site or an emptier zone, or to a host with at least two copies less. */
   private void improve(GroupEntry group) {
     List<NodeId> hosts = group.layout().hosts();
     List<NodeId> sick = hosts.stream().filter(absences.sick()::contains).toList();
@@ -193,8 +197,9 @@ public final class Placer {
     for (int position : fullestFirst) {
       NodeId from = hosts.get(position);
       List<NodeId> others = others(group, position);
-      NodeId to = choice.beside(others, group.shape()).orElse(from);
-      long gain = choice.inZoneOf(from, others) - choice.inZoneOf(to, others);
+      NodeId to = choice.beside(others, group.shape(), position).orElse(from);
+      long gain = choice.isInSite(from, group.shape(), position) || to.equals(from)
+          ? choice.inZoneOf(from, others) - choice.inZoneOf(to, others) : 1;
       if (gain > 0 || gain == 0 && !group.isMaster() && loads.copies(to) + 1 < loads.copies(from)) {
         move(group, position, to);
         return;

@@ -3,12 +3,13 @@ package io.synod.host.directory;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Makes the entry of a group with another shape. As many copies as possible stay. A copy keeps its
@@ -34,12 +35,13 @@ final class Reshaping {
   GroupEntry entry(Function<NodeId, Copy> newCopy) {
     group.layout().all().forEach(copy -> entries.host(copy.host())
         .ifPresent(host -> HostChoice.requirePlugins(host, order.shape())));
-    List<Copy> best = bestCopies();
+    SortedMap<Integer, Copy> best = bestCopies();
+    SortedMap<Integer, NodeId> kept = new TreeMap<>();
+    best.forEach((position, copy) -> kept.put(position, copy.host()));
     List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
-        .completed(best.stream().map(Copy::host).toList(), order.shape().first(roles.size()));
+        .completed(kept, order.shape().first(roles.size()));
     List<Copy> staying = new ArrayList<>(
-        IntStream.range(0, best.size()).filter(i -> fits(best.get(i), i)).mapToObj(best::get)
-            .toList());
+        best.keySet().stream().filter(i -> fits(best.get(i), i)).map(best::get).toList());
     if (group.layout().moving() && staying.size() == roles.size()) {
       // The group may still make its former target. With a new member, this one can only follow.
       staying.remove(staying.stream().filter(this::isUp).reduce((first, last) -> last).orElseThrow(
@@ -54,19 +56,25 @@ final class Reshaping {
   }
 
   /** Those whose hosts keep a copy, by position. A host that is down gets no new one. */
-  private List<Copy> bestCopies() {
+  private SortedMap<Integer, Copy> bestCopies() {
     List<Copy> left = new ArrayList<>(group.layout().copies());
-    List<Copy> best = new ArrayList<>();
+    SortedMap<Integer, Copy> best = new TreeMap<>();
     HostChoice zones = new HostChoice(entries, entries.loads(), order.live());
-    while (!left.isEmpty() && best.size() < roles.size()) {
-      List<NodeId> chosen = best.stream().map(Copy::host).toList();
-      Copy next = Collections.min(left, Comparator.comparing((Copy copy) -> !isUp(copy))
-          .thenComparing(copy -> !copy.equals(group.layout().preferred()))
-          .thenComparing(copy -> !fits(copy, best.size()))
-          .thenComparingLong(copy -> zones.inZoneOf(copy.host(), chosen)));
-      left.remove(next);
-      if (isUp(next) || fits(next, best.size())) {
-        best.add(next);
+    for (int i = 0; i < roles.size(); i++) {
+      int position = i;
+      List<NodeId> chosen = best.values().stream().map(Copy::host).toList();
+      Iterator<Copy> ranked = left.stream()
+          .filter(copy -> zones.isInSite(copy.host(), order.shape(), position))
+          .sorted(Comparator.comparing((Copy copy) -> !isUp(copy))
+              .thenComparing(copy -> !copy.equals(group.layout().preferred()))
+              .thenComparing(copy -> !fits(copy, position))
+              .thenComparingLong(copy -> zones.inZoneOf(copy.host(), chosen))).toList().iterator();
+      while (ranked.hasNext() && !best.containsKey(position)) {
+        Copy next = ranked.next();
+        left.remove(next);
+        if (isUp(next) || fits(next, position)) {
+          best.put(position, next);
+        }
       }
     }
     return best;

@@ -5,6 +5,7 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.Role;
+import io.synod.api.model.SitePath;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -22,32 +23,54 @@ import java.util.stream.Stream;
  * @param mastered whether the master decides its eras, as in Vertical Paxos
  * @param resolved empty for the master, and until the level has stored variants; each start
  *     then resolves the name beneath the keys of its host
+ * @param sites of its copies, by position: each is at a host of that zone. Empty unless its quorums
+ *     need sites
  */
 public record Shape(String variant, List<Role> roles, List<String> passives, boolean mastered,
-    Optional<ResolvedVariant> resolved) {
+    Optional<ResolvedVariant> resolved, List<String> sites) {
   public Shape {
     variant = variant.intern(); // thousands of groups have the same one
     roles = List.copyOf(roles);
     passives = List.copyOf(passives);
+    sites = sites.stream().map(SitePath::checked).toList();
     if (roles.size() > GroupSpec.MAX_COPIES || roles.isEmpty() || !roles.get(0).leads()) {
       throw new IllegalArgumentException("a group cannot have copies with the roles " + roles);
+    } else if (!sites.isEmpty() && sites.size() != roles.size()) {
+      throw new IllegalArgumentException(roles.size() + " copies cannot have the sites " + sites);
     }
   }
 
   /** With a variant that is only a name. */
   public Shape(String variant, List<Role> roles, List<String> passives, boolean mastered) {
-    this(variant, roles, passives, mastered, Optional.empty());
+    this(variant, roles, passives, mastered, Optional.empty(), List.of());
   }
 
   /** The same with only its first copies. */
   public Shape first(int copies) {
-    return new Shape(variant, roles.subList(0, copies), passives, mastered, resolved);
+    return new Shape(variant, roles.subList(0, copies), passives, mastered, resolved,
+        sites.stream().limit(copies).toList());
   }
 
   public Shape with(ResolvedVariant other) {
-    return new Shape(variant, roles, passives, mastered, Optional.of(other));
+    return new Shape(variant, roles, passives, mastered, Optional.of(other), sites);
   }
 
+  public Shape in(List<String> zones) {
+    return new Shape(variant, roles, passives, mastered, resolved, zones);
+  }
+
+  /** Whether the copy at that position may be at a host of that zone. */
+  boolean allows(int position, String zone) {
+    return sites.isEmpty() || sites.get(position).equals(zone);
+  }
+
+  /** Whether a copy or a passive acceptor has a site. */
+  public boolean hasSites() {
+    return !sites.isEmpty()
+        || passives.stream().anyMatch(seat -> Seat.parse(seat).site().isPresent());
+  }
+
+  /** What was asked for: without the variant's keys, and without the zones that were chosen. */
   public Shape unresolved() {
     return new Shape(variant, roles, passives, mastered);
   }
@@ -65,9 +88,13 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
 
   /** These copies in the roles of their positions, and the passive acceptors. */
   public List<Seat> seats(List<Copy> copies) {
-    return Stream.concat(
-        IntStream.range(0, copies.size()).mapToObj(i -> copies.get(i).seat(roles.get(i))),
-        passives.stream().map(Seat::parse)).toList();
+    return Stream.concat(processes(copies).stream(), passives.stream().map(Seat::parse)).toList();
+  }
+
+  List<Seat> processes(List<Copy> copies) {
+    return IntStream.range(0, copies.size()).mapToObj(i -> sites.isEmpty()
+        ? copies.get(i).seat(roles.get(i)) : copies.get(i).seat(roles.get(i)).in(sites.get(i)))
+        .toList();
   }
 
   /** The same as the members of a first era. */
@@ -83,10 +110,13 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
     Wire.list(passives, (text, to) -> to.writeUTF(text), out);
     out.writeBoolean(mastered);
     Wire.optional(resolved, Wire::variant, out);
+    Wire.added(Wire.SITES, sites, List.<String>of(),
+        (all, to) -> Wire.list(all, (site, same) -> same.writeUTF(site), to), out);
   }
 
   public static Shape readFrom(DataInputStream in) throws IOException {
     return new Shape(in.readUTF(), Wire.list(in, from -> Wire.constant(from, Role.class)),
-        Wire.list(in, from -> from.readUTF()), in.readBoolean(), Wire.optional(in, Wire::variant));
+        Wire.list(in, from -> from.readUTF()), in.readBoolean(), Wire.optional(in, Wire::variant),
+        Wire.added(Wire.SITES, in, List.of(), all -> Wire.list(all, from -> from.readUTF())));
   }
 }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
  * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
- * Format 5 adds the records of unloaded replicas.
+ * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies.
  * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
@@ -35,8 +35,9 @@ public final class Wire {
   static final int VARIANTS = 3;
   static final int GROWTH = 4;
   static final int UNLOADING = 5;
+  static final int SITES = 6;
   /** The latest format. */
-  static final int FORMAT = UNLOADING;
+  static final int FORMAT = SITES;
 
   private Wire() {}
 
@@ -48,6 +49,7 @@ public final class Wire {
       case VARIANTS -> Feature.STORED_VARIANTS.level();
       case GROWTH -> Feature.GROWING_GROUPS.level();
       case UNLOADING -> Feature.UNLOADED_REPLICAS.level();
+      case SITES -> Feature.GROUP_SITES.level();
       default -> throw new IllegalArgumentException("format " + encoded[0] + " has no level");
     };
   }

@@ -10,6 +10,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.SitePath;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.host.directory.GroupEntry;
@@ -135,12 +136,16 @@ final class GroupKeeper {
     Configuration last = lastEra();
     if (!last.equals(onTarget)) {
       Configuration wanted = entry.wantedAfter(last, configurations.decidedByLog());
-      if (!wanted.ids().equals(last.ids()) || !wanted.members(last.members()).equals(last)) {
+      if (!places(wanted).equals(places(last)) || !wanted.members(last.members()).equals(last)) {
         return false;
       }
       onTarget = last;
     }
     return true;
+  }
+
+  private static List<String> places(Configuration configuration) {
+    return configuration.members().stream().map(m -> SitePath.prefix(m.site()) + m.id()).toList();
   }
 
   private void confirmAndChange() {

@@ -3,6 +3,7 @@ package io.synod.node.finding;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.SitePath;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -13,13 +14,13 @@ public final class MemberText {
 
   /** The command that makes the cluster accept the new store of a member. */
   public static String replaceByItself(Member member) {
-    return "synod members replace " + member.id() + " " + member.id() + "@" + place(member);
+    return "synod members replace " + member.id() + " " + seat(member);
   }
 
-  /** The address of a member in a command. Without its role, the command would change that. */
-  public static String place(Member member) {
+  /** A member in a command. Without its site and its role, the command would change these. */
+  public static String seat(Member member) {
     boolean usual = member.role() == Role.ACCEPTOR || member.role() == Role.PASSIVE;
-    return member.displayAddress()
+    return SitePath.prefix(member.site()) + member.id() + "@" + member.displayAddress()
         + (usual ? "" : "=" + member.role().name().toLowerCase(Locale.ROOT));
   }
 

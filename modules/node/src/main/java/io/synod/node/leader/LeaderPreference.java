@@ -1,6 +1,9 @@
 package io.synod.node.leader;
 
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.SitePath;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import java.time.Duration;
@@ -10,14 +13,15 @@ import java.util.List;
 /**
  * The order in which members are wanted as leaders.
  *
- * @param order the best one first; all others rank after these, and equally
+ * @param ranks the best one first, each with one member or with those of a site; all others rank
+ *     after these, and equally
  */
-public record LeaderPreference(List<NodeId> order) {
+public record LeaderPreference(List<List<NodeId>> ranks) {
   /** The order. */
   public static final Setting<String> PREFER = new Setting<>(
       "synod.election.prefer", String.class, "",
-      "the members that should lead, the best one first; the same on all nodes",
-      "ids with commas between them, each once", LeaderPreference::isValid);
+      "the members or sites that should lead, the best one first; the same on all nodes",
+      "ids or sites with commas between them, each once", LeaderPreference::isValid);
 
   /** How long a better member must be fit before it leads. */
   public static final Setting<Duration> AFTER = Setting.duration(
@@ -25,9 +29,9 @@ public record LeaderPreference(List<NodeId> order) {
       Duration.ofDays(1), "how long a preferred member must be healthy and caught up before it"
           + " takes over; doubles each time that it loses the leadership early");
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public LeaderPreference {
-    order = List.copyOf(order);
+    ranks = ranks.stream().map(List::copyOf).toList();
   }
 
   /** Its settings, which belong to no plugin. */
@@ -35,15 +39,48 @@ public record LeaderPreference(List<NodeId> order) {
     return List.of(PREFER, AFTER);
   }
 
-  /** The order in these settings; empty if they have none. */
-  public static LeaderPreference of(Settings settings) {
-    return new LeaderPreference(parse(settings.get(PREFER)));
+  /** The members and sites in these settings, the best one first. */
+  public static List<String> names(Settings settings) {
+    return parse(settings.get(PREFER));
   }
 
-  /** The position of that node, from 0; the length of the list if it is not in it. */
+  /** Those of them that stand for no member of that configuration that may lead. */
+  public static List<String> skipped(Settings settings, Configuration members) {
+    return names(settings).stream()
+        .filter(name -> named(name, members).stream().noneMatch(members::mayLead)).toList();
+  }
+
+  /** The order that these settings give to those members; empty if they name none. */
+  public static LeaderPreference of(Settings settings, Configuration members) {
+    return new LeaderPreference(
+        names(settings).stream().map(name -> named(name, members)).toList());
+  }
+
+  /** One rank for each of these. */
+  static LeaderPreference of(List<NodeId> order) {
+    return new LeaderPreference(order.stream().map(List::of).toList());
+  }
+
+  /** The name of a member hides that of a site. */
+  private static List<NodeId> named(String name, Configuration members) {
+    return members.ids().stream().filter(id -> id.name().equals(name)).findFirst().map(List::of)
+        .orElseGet(() -> members.members().stream()
+            .filter(member -> member.site().filter(site -> SitePath.isIn(site, name)).isPresent())
+            .map(Member::id).toList());
+  }
+
+  /** The members with a rank, the best one first. */
+  public List<NodeId> order() {
+    return ranks.stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** The rank of that node, from 0; the number of ranks if it has none. */
   public int rank(NodeId id) {
-    int position = order.indexOf(id);
-    return position < 0 ? order.size() : position;
+    int rank = 0;
+    while (rank < ranks.size() && !ranks.get(rank).contains(id)) {
+      rank++;
+    }
+    return rank;
   }
 
   /** Whether {@code one} is wanted more than {@code other}. */
@@ -51,15 +88,16 @@ public record LeaderPreference(List<NodeId> order) {
     return rank(one) < rank(other);
   }
 
-  private static List<NodeId> parse(String text) {
+  private static List<String> parse(String text) {
     return text.isBlank() ? List.of()
-        : Arrays.stream(text.split(",", -1)).map(String::strip).map(NodeId::of).toList();
+        : Arrays.stream(text.split(",", -1)).map(String::strip).toList();
   }
 
   private static boolean isValid(String text) {
+    List<String> names = parse(text);
     try {
-      List<NodeId> ids = parse(text);
-      return ids.stream().distinct().count() == ids.size();
+      names.stream().filter(name -> !SitePath.isValid(name)).forEach(NodeId::of);
+      return names.stream().distinct().count() == names.size();
     } catch (IllegalArgumentException e) {
       return false;
     }

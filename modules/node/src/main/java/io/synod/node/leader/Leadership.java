@@ -15,6 +15,8 @@ import io.synod.peers.fitness.Unfit;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.replication.machine.MachineReports;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -63,6 +66,7 @@ public final class Leadership implements Handover {
   private final ActiveConfiguration eras;
   private final MemberFacts.Source members;
   private final MachineReports machines;
+  private final ConfigurationRules rules;
   private final LagPatience patience;
   private final BooleanSupplier storeVotes;
   private final PreferredLeader preferred;
@@ -83,7 +87,8 @@ public final class Leadership implements Handover {
    */
   public Leadership(ProtocolStack layers, PluginHost plugins, Peers peers,
       MemberFacts.Source members, MachineReports machines, BooleanSupplier storeVotes,
-      BooleanSupplier busy) {
+      BooleanSupplier busy, ConfigurationRules rules) {
+    this.rules = rules;
     this.context = layers.context();
     this.configurations = layers.configurations();
     this.election = layers.election();
@@ -177,8 +182,20 @@ public final class Leadership implements Handover {
         .thenComparing(this::unfit, MILDEST_FIRST)
         .thenComparing(id -> !mayAsk(id))
         .thenComparingInt(preferred.preference()::rank)
+        .thenComparingLong(this::fatalSites)
         .thenComparing(eras::decided, Comparator.reverseOrder())
         .thenComparing(Comparator.naturalOrder());
+  }
+
+  /** A leader can outlive the loss of another site, after which no new one could be elected. */
+  private long fatalSites(NodeId leader) {
+    Configuration active = active();
+    if (!SiteTolerance.hasSites(active)) {
+      return 0;
+    }
+    Set<NodeId> away = new TreeSet<>(active.acceptors());
+    away.removeIf(id -> Fitness.forQuorum(members.factsOf(id)).isEmpty());
+    return rules.tolerance(active).sites().fatalSites(away, Optional.of(leader));
   }
 
   private boolean couldTakeOver(NodeId id) {

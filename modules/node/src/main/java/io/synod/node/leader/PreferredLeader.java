@@ -48,7 +48,7 @@ final class PreferredLeader {
   private final Conditions node;
   private final Consumer<NodeId> due;
   private final Set<NodeId> warned = new TreeSet<>();
-  private LeaderPreference preference;
+  private Optional<LeaderPreference> ofHost = Optional.empty();
   private long ticks;
   /** Creating the quorums of a configuration can be expensive. Null at first. */
   private Support support;
@@ -77,20 +77,19 @@ final class PreferredLeader {
     this.messages = plugins.messages(CHANNEL, this::onReport);
     this.detector = detector;
     this.node = node;
-    this.preference = LeaderPreference.of(context.settings());
   }
 
   LeaderPreference preference() {
-    return preference;
+    return ofHost.orElseGet(() -> LeaderPreference.of(context.settings(), active()));
   }
 
   public void start() {
-    if (preference.order().isEmpty()) {
+    if (LeaderPreference.names(context.settings()).isEmpty()) {
       return;
     }
-    preference.order().stream().filter(id -> !active().mayLead(id)).forEach(id -> context.log()
-        .warn(LeaderPreference.PREFER.key() + " names " + id + ", which is no member that may lead"
-            + " as far as this node knows; it is skipped until it is one"));
+    LeaderPreference.skipped(context.settings(), active()).forEach(name -> context.log()
+        .warn(LeaderPreference.PREFER.key() + " names " + name + ", which is no member that may"
+            + " lead, nor the site of one, as far as this node knows; it is skipped until it is"));
     tick();
     Schedule.PREFER_LEADER.repeat(context.timers(), this::tick);
   }
@@ -100,14 +99,14 @@ final class PreferredLeader {
     if (leads()) {
       detector.records().keepFitnessOf(election.candidates());
       dueSuccessor(detector::hasBeenFit).ifPresent(due);
-    } else if (preference.order().contains(context.self()) && isFit()) {
+    } else if (preference().order().contains(context.self()) && isFit()) {
       election.leader().ifPresent(this::report);
     }
   }
 
   /** In a host, this takes the place of the ticks. */
   void follow(HostPreference host) {
-    preference = new LeaderPreference(host.order());
+    ofHost = Optional.of(LeaderPreference.of(host.order()));
     if (broadcast.leading()) {
       dueSuccessor((id, nanos) -> host.isFit(id) && election.candidates().contains(id))
           .ifPresent(due);
@@ -144,11 +143,11 @@ final class PreferredLeader {
     if (!leads() || !active().mayLead(from)) {
       return;
     }
-    if (!preference.order().contains(from) || rank != rankAmongMembers(from)) {
+    if (!preference().order().contains(from) || rank != rankAmongMembers(from)) {
       if (warned.add(from)) {
         context.log().warn(from + " has another " + LeaderPreference.PREFER.key() + " than this"
-            + " node, which has " + preference.order() + "; so the leadership does not move to "
-            + from + ". Give all nodes the same list");
+            + " node, which has " + LeaderPreference.names(context.settings())
+            + "; so the leadership does not move to " + from + ". Give all nodes the same list");
       }
     } else if (node.fit().test(from)) {
       detector.records().reportedFit(from, number);
@@ -157,12 +156,14 @@ final class PreferredLeader {
 
   /** Names that cannot lead do not count, so lists may differ in them. */
   private int rankAmongMembers(NodeId id) {
-    return (int) preference.order().subList(0, preference.rank(id)).stream()
-        .filter(active()::mayLead).count();
+    LeaderPreference preference = preference();
+    return (int) preference.ranks().subList(0, preference.rank(id)).stream()
+        .filter(rank -> rank.stream().anyMatch(active()::mayLead)).count();
   }
 
   /** Waits for the best member that is steady, so that the leadership moves only once. */
   private Optional<NodeId> dueSuccessor(BiPredicate<NodeId, Long> hasBeenFit) {
+    LeaderPreference preference = preference();
     return preference.order().stream()
         .filter(id -> preference.prefers(id, context.self()) && node.fit().test(id))
         .filter(id -> hasBeenFit.test(id, node.probation().apply(id).steadyNanos())).findFirst()

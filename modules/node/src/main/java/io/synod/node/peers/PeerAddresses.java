@@ -95,7 +95,7 @@ public final class PeerAddresses {
     for (Member inFile : context.initialConfiguration().members()) {
       NodeId id = inFile.id();
       configurations.activeConfiguration().member(id)
-          .filter(stored -> !stored.acceptor().equals(inFile.acceptor()) && stored.isProcess()
+          .filter(stored -> !stored.address().equals(inFile.address()) && stored.isProcess()
               && inFile.isProcess() && !id.equals(context.self()))
           .map(PeerAddresses::addressOf).filter(stored -> stored.equals(given.get(id)))
           .ifPresent(stored -> searches

@@ -55,9 +55,7 @@ final class IgnoredKeys {
 
   /** A suspended member is an acceptor for its operator. */
   private static String text(Configuration configuration) {
-    return configuration.members().stream()
-        .map(member -> Suspension.of(configuration, member.id()) ? member.id().name()
-            : InitialSettingsCheck.text(member))
+    return Suspension.lifted(configuration).members().stream().map(InitialSettingsCheck::text)
         .collect(Collectors.joining(","));
   }
 }

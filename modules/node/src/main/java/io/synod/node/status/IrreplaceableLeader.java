@@ -65,8 +65,7 @@ final class IrreplaceableLeader {
         .toList();
     String change = isInHost
         ? "groups change NAME --copies " + left.stream().filter(Member::isProcess).count()
-        : "members set " + left.stream().map(member -> member.id() + "@" + MemberText.place(member))
-            .collect(Collectors.joining(","));
+        : "members set " + left.stream().map(MemberText::seat).collect(Collectors.joining(","));
     return Stream.of("majority", now.active().quorum())
         .filter(quorum -> isAccepted(now.active(), left, quorum)).findFirst()
         .map(quorum -> "synod " + change + " --quorum " + quorum);

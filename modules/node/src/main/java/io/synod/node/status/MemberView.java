@@ -42,6 +42,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -290,7 +291,8 @@ public final class MemberView implements MemberFacts.Source {
   }
 
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
-  public MembershipStatus status(Optional<String> change, Set<NodeId> concerned) {
+  public MembershipStatus status(Optional<String> change, Set<NodeId> concerned,
+      SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips) {
     KnownConfigurations known = configurations.eras();
     // An auxiliary hears of active eras, but has no log that decides them.
     Era decided = Era.max(known.latestDecided(), known.active());
@@ -304,6 +306,6 @@ public final class MemberView implements MemberFacts.Source {
     return new MembershipStatus(known.active(), active(), decided, pending, change, all,
         active().learners().contains(context.self())
             ? Optional.of(tolerance.of(active(), pending, all, this, leaderInOffice()))
-            : Optional.empty());
+            : Optional.empty(), roundTrips);
   }
 }

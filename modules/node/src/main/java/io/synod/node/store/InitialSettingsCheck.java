@@ -8,6 +8,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.SitePath;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord;
@@ -156,7 +157,7 @@ public final class InitialSettingsCheck {
 
   /** Without the address, because nodes may use different addresses for each other. */
   public static String text(Member member) {
-    return member.role() == Role.ACCEPTOR ? member.id().name()
-        : member.id() + "=" + member.role().name().toLowerCase(Locale.ROOT);
+    return SitePath.prefix(member.site()) + member.id() + (member.role() == Role.ACCEPTOR ? ""
+        : "=" + member.role().name().toLowerCase(Locale.ROOT));
   }
 }

@@ -6,7 +6,6 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.node.finding.MemberText;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.peers.timing.Durations;
 import io.synod.reconfig.ChangeSettings;
@@ -73,6 +72,6 @@ final class SecondCluster {
   }
 
   private Optional<String> addressIn(Configuration configuration) {
-    return configuration.member(context.self()).map(MemberText::place);
+    return configuration.member(context.self()).map(own -> own.displayAddress() + " " + own.role());
   }
 }

@@ -240,9 +240,9 @@ public final class StoreChecks {
       changed.run();
     } else if (event instanceof StoreEvent.OldCopyFound e) {
       throw StoreRefusedException.oldCopy(
-          context.self(), e.peer(), context.incarnation(), place());
+          context.self(), e.peer(), context.incarnation(), seat());
     } else if (event instanceof StoreEvent.LogDiverged e) {
-      throw StoreRefusedException.otherLog(context.self(), e.peer(), e.at(), place());
+      throw StoreRefusedException.otherLog(context.self(), e.peer(), e.at(), seat());
     }
   }
 
@@ -316,10 +316,10 @@ public final class StoreChecks {
     return !named && isFounding() ? Optional.empty() : layers.election().leader();
   }
 
-  /** The address at which the other members reach this node. */
-  private String place() {
+  /** This node as a command names it. */
+  private String seat() {
     return layers.configurations().activeConfiguration()
-        .member(context.self()).map(MemberText::place).orElse("HOST:PORT");
+        .member(context.self()).map(MemberText::seat).orElse(context.self() + "@HOST:PORT");
   }
 
   private void refused(NodeId peer, Incarnation known) {
@@ -332,12 +332,12 @@ public final class StoreChecks {
     boolean deliberate = context.settings().get(ReplicationSettings.NEW_INCARNATION);
     if (layers.durable() && !deliberate) {
       throw StoreRefusedException.emptied(
-          context.self(), peer, known, context.incarnation(), place());
+          context.self(), peer, known, context.incarnation(), seat());
     }
     context.log().info(
         StoreRefusedException.otherStore(context.self(), peer, known, context.incarnation())
             + ". It only learns, and has no vote until this command gives it one: synod members"
-            + " replace " + context.self() + " " + context.self() + "@" + place());
+            + " replace " + context.self() + " " + seat());
     serve();
   }
 

@@ -26,14 +26,14 @@ public final class StoreRefusedException extends RuntimeException {
   }
 
   /**
-   * The store is new, but {@code peer} has met another one under that id. {@code place} is the
-   * address of the node.
+   * The store is new, but {@code peer} has met another one under that id. {@code seat} names the
+   * node in a command.
    */
   static StoreRefusedException emptied(
-      NodeId self, NodeId peer, Incarnation known, Incarnation store, String place) {
+      NodeId self, NodeId peer, Incarnation known, Incarnation store, String seat) {
     return new StoreRefusedException(otherStore(self, peer, known, store)
         + ": put its latest directory back, but never an earlier copy. If it is lost, "
-        + startOver(self, place));
+        + startOver(self, seat));
   }
 
   static String otherStore(NodeId self, NodeId peer, Incarnation known, Incarnation store) {
@@ -43,22 +43,22 @@ public final class StoreRefusedException extends RuntimeException {
         + ", but this store " + store + " is new and empty";
   }
 
-  /** A peer has seen a later state of the store. {@code place} is the address of the node. */
-  static StoreRefusedException oldCopy(NodeId self, NodeId peer, Incarnation store, String place) {
+  /** A peer has seen a later state of the store. {@code seat} names the node in a command. */
+  static StoreRefusedException oldCopy(NodeId self, NodeId peer, Incarnation store, String seat) {
     return new StoreRefusedException("the data directory of " + self + " was rolled back: " + peer
         + " has seen a later state of store " + store + ". Promises and votes are missing here, so"
         + " it must not vote. Put the latest directory back if it still exists; otherwise, and only"
-        + " if the other members serve without it, move it away, " + startOver(self, place), true);
+        + " if the other members serve without it, move it away, " + startOver(self, seat), true);
   }
 
   /** {@code peer} reports that the log of a quorum differs from this node's log. */
-  static StoreRefusedException otherLog(NodeId self, NodeId peer, InstanceId at, String place) {
+  static StoreRefusedException otherLog(NodeId self, NodeId peer, InstanceId at, String seat) {
     return new StoreRefusedException("the log of " + self
         + " differs from that of a quorum (so says "
         + peer + ") at or before instance " + at + ". Probably the directory of another member was"
         + " rolled back, and this data directory may have the only copy of acknowledged writes:"
         + " keep it, and see 'Replicas that differ' in docs/repair.md. To continue without these"
-        + " writes, move the directory away, " + startOver(self, place), true);
+        + " writes, move the directory away, " + startOver(self, seat), true);
   }
 
   /** The journal names another cluster than the log or the snapshot. */
@@ -68,9 +68,9 @@ public final class StoreRefusedException extends RuntimeException {
         + " 'Lost disk' in docs/repair.md", true);
   }
 
-  private static String startOver(NodeId self, String place) {
+  private static String startOver(NodeId self, String seat) {
     return "start with " + ReplicationSettings.NEW_INCARNATION.key() + " = true, and then replace"
-        + " the member by itself: synod members replace " + self + " " + self + "@" + place;
+        + " the member by itself: synod members replace " + self + " " + seat;
   }
 
   /** Whether the data directory must be emptied or moved away before the node can start again. */

@@ -17,7 +17,9 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.replication.apply.MachineSide;
+import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -88,6 +90,11 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     afterRestart.start();
     tick();
     Schedule.ADVANCE_LOG_TIME.repeat(context.timers(), this::tick);
+  }
+
+  /** The round trips to other replicas, which the comparison of the clocks shows. */
+  public SortedMap<NodeId, Duration> roundTrips() {
+    return roundTrips.measured();
   }
 
   /** The current log time, as this node estimates it. */

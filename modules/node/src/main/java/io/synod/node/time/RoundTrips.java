@@ -7,9 +7,11 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -45,9 +47,9 @@ final class RoundTrips {
     if (!configurations.activeConfiguration().equals(members)) {
       members = configurations.activeConfiguration();
       system = quorums.apply(members);
-      samples.keySet().retainAll(members.acceptors());
+      samples.keySet().retainAll(members.ids());
     }
-    if (answer.arrivedWithin(PeerTime.FRESH_NANOS) && members.acceptors().contains(from)) {
+    if (answer.arrivedWithin(PeerTime.FRESH_NANOS) && members.member(from).isPresent()) {
       ArrayDeque<Long> last = samples.computeIfAbsent(from, id -> new ArrayDeque<>());
       last.add(2 * answer.halfTripNanos());
       if (last.size() > SAMPLES) {
@@ -58,6 +60,13 @@ final class RoundTrips {
     long nanos = UNKNOWN - system.quorumWatermark(
         system.acceptors().stream().mapToLong(id -> UNKNOWN - to(id)).toArray());
     broadcast.onRoundTrip(nanos == UNKNOWN ? 0 : nanos);
+  }
+
+  /** The round trip to each member that has answered. */
+  SortedMap<NodeId, Duration> measured() {
+    SortedMap<NodeId, Duration> all = new TreeMap<>();
+    samples.forEach((id, last) -> all.put(id, Duration.ofNanos(Collections.min(last))));
+    return all;
   }
 
   /** A near member that has failed must not hide the distance to the others. */

@@ -77,7 +77,7 @@ public final class VariantText {
       String part = String.join(AND, pieces.subList(from, to)).strip();
       int last = parts.size() - 1;
       if (last >= 0 && hasParameters(parts.get(last)) && !hasParameters(part)
-          && !known.test(part)) {
+          && (!known.test(part) || isTermOf(parts.get(last), part))) {
         parts.set(last, parts.get(last) + AND + part);
       } else {
         parts.add(part);
@@ -85,6 +85,11 @@ public final class VariantText {
       from = to;
     }
     return parts;
+  }
+
+  /** Two terms of a rule over sites are also the names of quorums. */
+  private static boolean isTermOf(String quorums, String part) {
+    return quorums.startsWith("sites:write=") && List.of("majority", "all").contains(part);
   }
 
   private static int endOfPath(List<String> pieces, int from, Predicate<String> known) {

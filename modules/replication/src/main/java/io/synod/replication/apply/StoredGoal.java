@@ -28,6 +28,9 @@ final class StoredGoal {
     } else if (!Feature.MEMBER_GOALS.isIn(format)) {
       return Optional.of(
           "a goal needs level " + Feature.MEMBER_GOALS.level() + ": see 'synod upgrade status'");
+    } else if (!Feature.SITES.isIn(format)
+        && goal.candidates().stream().anyMatch(seat -> seat.site().isPresent())) {
+      return Optional.of("a site needs level " + Feature.SITES.level());
     }
     return Feature.refusalOfNames(goal.candidates().stream().map(Seat::id).toList(), format)
         .map(any -> "a name with a dot needs level " + Feature.DOTTED_NAMES.level());

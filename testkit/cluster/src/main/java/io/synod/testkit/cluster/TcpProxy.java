@@ -72,6 +72,11 @@ public final class TcpProxy implements AutoCloseable {
      * @param wereWaiting whether they had arrived before the previous ones went on
      */
     void pass(boolean answer, int bytes, boolean wereWaiting) throws InterruptedException;
+
+    /** As {@link TcpProxy#delay}, for this connection. */
+    default Duration delay() {
+      return Duration.ZERO;
+    }
   }
 
   /** Listens at a free port of the loopback interface, for the server at this port of it. */
@@ -163,9 +168,10 @@ public final class TcpProxy implements AutoCloseable {
 
   private Void copy(Socket from, Socket to, Gate gate, boolean answers)
       throws IOException, InterruptedException {
-    try (from; to; InputStream in = latency.isZero() ? from.getInputStream()
-        : new DelayedInput(from.getInputStream(), latency, threads)) {
-      byte[] buffer = new byte[latency.isZero() ? BUFFER : DelayedInput.BUFFER];
+    Duration delay = latency.plus(gate.delay());
+    try (from; to; InputStream in = delay.isZero() ? from.getInputStream()
+        : new DelayedInput(from.getInputStream(), delay, threads)) {
+      byte[] buffer = new byte[delay.isZero() ? BUFFER : DelayedInput.BUFFER];
       boolean wereWaiting = false;
       // SLOW delays only the first part of a long message, or it would limit the rate, too.
       boolean first = true;

@@ -12,6 +12,7 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.leader.LeaderPreference;
+import io.synod.quorum.Distances;
 import io.synod.testkit.decorator.ForwardingEffects;
 import io.synod.testkit.oracle.LayerEvent;
 import io.synod.testkit.oracle.NodeRun;
@@ -43,6 +44,7 @@ class PreferredLeaderTest {
   private String variant = "multi-paxos";
   private int nodes = 3;
   private boolean n1HasLed;
+  private List<String> sites = List.of();
   private Alteration alteration = Alteration.NONE;
 
   private static Variant preferring(String name, String list) {
@@ -53,7 +55,9 @@ class PreferredLeaderTest {
   private void run(String list, double seconds, Consumer<Story> plot) {
     Story story = new Story(plot.andThen(
         told -> told.when(0, told.node(1)::leading, () -> n1HasLed = true)));
-    SimulationReport report = Simulation.of(preferring(variant, list)).nodes(nodes).candidates(4)
+    SimulationReport report = Simulation
+        .of(new SimulatedSites(sites, Distances.NONE).in(preferring(variant, list)))
+        .nodes(nodes).candidates(4)
         .seconds(seconds).load(1, 100).faults(EnumSet.noneOf(FaultKind.class))
         .sabotage(parts -> alteration.apply(own(parts, list))).script(story, false)
         .observe(new Observer() {
@@ -120,6 +124,32 @@ class PreferredLeaderTest {
       story.decides(1, 5, 7.9, true);
     });
     assertThat(moves).containsExactly("n1 n2");
+  }
+
+  @Test
+  void theMembersOfAPreferredSiteRankEqually() {
+    sites = List.of("a", "b", "b");
+    run("b", 11, story -> {
+      leads(story, 3, 2);
+      story.at(3, story.node(2)::crash);
+      story.at(6, story.node(2)::start);
+      leads(story, 10.5, 3);
+    });
+    assertThat(moves).startsWith("n1 n2").doesNotContain("n3 n2");
+  }
+
+  /** Without n7, only a leader in c outlives the loss of each other site. */
+  @Test
+  void aLeaderThatLeavesChoosesTheSuccessorWithWhichFewestSitesAreFatal() {
+    variant = "multi-paxos+sites:write=2/1";
+    sites = List.of("a", "a", "a", "b", "b", "c", "c");
+    nodes = sites.size();
+    run("", 8, story -> {
+      story.at(1, story.node(7)::crash);
+      story.at(5, () -> story.node(1).event(() -> story.node(1).core().leadership()
+          .toOneOf(List.of(story.node(2).id(), story.node(4).id(), story.node(6).id()), "a test")));
+      leads(story, 7, 6);
+    });
   }
 
   @Test

@@ -35,8 +35,9 @@ public final class AcceptorPlaces implements AutoCloseable {
       List<Integer> free = FreePorts.find(places.size());
       places.forEach(seat -> ports.put(seat.id().name(), free.get(ports.size())));
       ports.keySet().forEach(this::startDatabase);
-      places = places.stream().map(seat -> new Seat(seat.id(), URI.create("jdbc:h2:tcp://" + host
-          + ":" + ports.get(seat.id().name()) + "/acceptor"), Role.PASSIVE)).toList();
+      places = layout.sites().place(places.stream().map(seat -> new Seat(seat.id(), URI.create(
+          "jdbc:h2:tcp://" + host + ":" + ports.get(seat.id().name()) + "/acceptor"), Role.PASSIVE))
+          .toList());
     }
     this.seats = places;
   }

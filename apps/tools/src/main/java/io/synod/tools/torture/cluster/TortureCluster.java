@@ -60,7 +60,7 @@ public final class TortureCluster extends ProcessCluster {
     this.network = network;
     this.shards = plan.subject().shards().map(count -> new TorturedShards(this, count));
     this.layout = new ClusterLayout(shards.isEmpty() ? plan.subject().variant()
-        : Variant.named(Variant.DEFAULT).orElseThrow(), plan.nodes());
+        : Variant.named(Variant.DEFAULT).orElseThrow(), plan.nodes(), plan.sites());
     for (int i = 0; i < size(); i++) {
       disks.add(new NodeDisk(directory, id(i), realDisks));
       admins.add(AdminClient.of(addresses(i).admin().toString()));
@@ -76,14 +76,14 @@ public final class TortureCluster extends ProcessCluster {
 
   @Override
   public Seat seat(int node) {
-    return super.seat(node).as(layout.role(node));
+    return layout.seat(node, super.seat(node));
   }
 
   @Override
   protected List<Seat> founders() {
     List<Seat> founders = super.founders();
     founders.addAll(acceptors.seats());
-    founders.addAll(helper.seats());
+    founders.addAll(plan.sites().place(helper.seats()));
     return founders;
   }
 

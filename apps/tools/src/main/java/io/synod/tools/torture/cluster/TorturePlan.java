@@ -1,5 +1,6 @@
 package io.synod.tools.torture.cluster;
 
+import io.synod.commands.site.SiteLayout;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param timeLimit how long the service may need after a fault; afterwards this is a finding
  * @param seed determines the faults and the requests, but not the timing
  * @param earlier the class path of an earlier release with which all servers start
+ * @param sites of the members; the further server is in the first one
  */
 public record TorturePlan(Subject subject, int nodes, int clients, Duration time,
-    RecoveryTimeout timeLimit, long seed, Optional<String> earlier) {}
+    RecoveryTimeout timeLimit, long seed, Optional<String> earlier, SiteLayout sites) {}

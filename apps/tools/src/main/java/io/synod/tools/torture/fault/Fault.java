@@ -19,6 +19,7 @@ public record Fault(String name, Need need, Loses loses, boolean withChanges, Ac
   /** What a fault needs besides processes. */
   public enum Need {
     NOTHING, NETWORK, REDIS, FILES, OWN_DISKS, STRACE, CLOCK_LIBRARY, ACCEPTORS, MASTER, WITNESS,
+    SITES,
     /** A variant that takes the vote from a member that fails. */
     FAILOVER,
     /** The same, and a network. */

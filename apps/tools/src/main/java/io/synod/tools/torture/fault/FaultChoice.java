@@ -2,6 +2,7 @@ package io.synod.tools.torture.fault;
 
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.tools.torture.cluster.Subject;
+import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.fault.Fault.Loses;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
   static List<Fault> all() {
     return Stream.of(
         ProcessFaults.all(), NetworkFaults.all(), DiskFaults.all(), SyncFaults.all(),
-        LoadFaults.all(), ClockFaults.all(), HelperFaults.all(), FailoverFaults.all())
+        LoadFaults.all(), ClockFaults.all(), HelperFaults.all(), FailoverFaults.all(),
+        SiteFaults.all())
         .flatMap(List::stream).toList();
   }
 
@@ -31,7 +33,7 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
    *
    * @param noDisks why the nodes have no file systems of their own, if so
    */
-  public static FaultChoice of(List<String> names, Subject subject, Optional<String> noDisks) {
+  public static FaultChoice of(List<String> names, TorturePlan plan, Optional<String> noDisks) {
     List<String> known = all().stream().map(Fault::name).toList();
     names.stream().filter(Predicate.not(known::contains)).findFirst().ifPresent(name -> {
       throw CommandFailedException.usage("--faults " + name + ": there is no such fault; known: "
@@ -40,7 +42,7 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
     FaultChoice choice =
         new FaultChoice(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     all().stream().filter(fault -> names.isEmpty() || names.contains(fault.name()))
-        .forEach(fault -> choice.add(fault, subject, noDisks));
+        .forEach(fault -> choice.add(fault, plan, noDisks));
     return choice.notEmpty();
   }
 
@@ -63,8 +65,10 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
     return this;
   }
 
-  private void add(Fault fault, Subject subject, Optional<String> noDisks) {
-    Optional<String> obstacle = obstacle(fault, subject, noDisks);
+  private void add(Fault fault, TorturePlan plan, Optional<String> noDisks) {
+    Subject subject = plan.subject();
+    Optional<String> obstacle = fault.need() == Fault.Need.SITES && plan.sites().isEmpty()
+        ? Optional.of("it needs --sites") : obstacle(fault, subject, noDisks);
     if (obstacle.isPresent()) {
       impossible.add(fault.name() + ": " + obstacle.get());
     } else {
@@ -85,7 +89,7 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
     }
     return switch (fault.need()) {
       case NOTHING, FILES -> Optional.empty();
-      case NETWORK -> unless(subject.usesNetwork(), "the nodes use no network");
+      case NETWORK, SITES -> unless(subject.usesNetwork(), "the nodes use no network");
       case REDIS -> unless(subject.machine().isEmpty(), "there is no port for Redis clients");
       case OWN_DISKS -> noDisks;
       case STRACE -> unless(SyncFaults.isPossible(),

@@ -77,9 +77,11 @@ final class MemberChanges extends Operator {
     };
   }
 
+  /** With sites, the further server stands only for a member of its own. */
   private NodeId replaceable(List<Integer> members) {
     List<Integer> nodes = members.stream()
-        .filter(member -> cluster.seat(member).role() != Role.AUXILIARY).toList();
+        .filter(member -> cluster.seat(member).role() != Role.AUXILIARY)
+        .filter(member -> cluster.seat(member).site().equals(cluster.seat(0).site())).toList();
     return NodeId.of(TortureCluster.id(nodes.get(random.nextInt(nodes.size()))));
   }
 }

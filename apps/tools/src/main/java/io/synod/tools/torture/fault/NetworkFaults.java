@@ -52,9 +52,24 @@ final class NetworkFaults {
     List<Integer> some = nodes.subList(0, size);
     List<Integer> others = nodes.subList(size, nodes.size());
     scene.say("no connection between " + names(some) + " and " + names(others));
+    separate(scene, some, others, scene::hold);
+  }
+
+  /** What happens while links are cut. */
+  interface Meanwhile {
+    void run() throws InterruptedException;
+  }
+
+  static void separate(Scene scene, List<Integer> some, List<Integer> others, Meanwhile meanwhile)
+      throws InterruptedException {
     List<Link> links = between(some, others);
     links.addAll(between(others, some));
-    interrupt(scene, links);
+    cut(scene, links);
+    try {
+      meanwhile.run();
+    } finally {
+      join(scene, links);
+    }
   }
 
   /** Both sides still reach the master or the auxiliaries, and one of them must go on. */
@@ -63,14 +78,7 @@ final class NetworkFaults {
     List<Integer> others = scene.replicas().stream().filter(node -> node != victim).toList();
     String what = "no connection between " + TortureCluster.id(victim) + " and " + names(others);
     scene.say(what);
-    List<Link> links = between(List.of(victim), others);
-    links.addAll(between(others, List.of(victim)));
-    cut(scene, links);
-    try {
-      scene.holdWhileServing("there is " + what);
-    } finally {
-      join(scene, links);
-    }
+    separate(scene, List.of(victim), others, () -> scene.holdWhileServing("there is " + what));
   }
 
   private static void oneWay(Scene scene) throws InterruptedException {

@@ -92,10 +92,14 @@ public final class Scene {
 
   /** Lets the fault of one node last until another member accepts a command, as it must. */
   void holdWithout(int victim) throws InterruptedException {
+    holdWithout(List.of(victim), TortureCluster.id(victim));
+  }
+
+  /** The same for several nodes, which have that name together. */
+  void holdWithout(List<Integer> victims, String name) throws InterruptedException {
     hold();
-    refusal(replica -> replica != victim, timeLimit()).ifPresent(reason -> slow("while "
-        + TortureCluster.id(victim) + " does not work, no other member accepts commands: "
-        + reason));
+    refusal(replica -> !victims.contains(replica), timeLimit()).ifPresent(reason -> slow(
+        "while " + name + " does not work, no other member accepts commands: " + reason));
   }
 
   /** Lets a fault last until some member accepts a command, as it must. */

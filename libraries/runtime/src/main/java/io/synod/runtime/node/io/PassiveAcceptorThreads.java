@@ -110,7 +110,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
    * then have to wait for the locks or the lease of the first one.
    */
   private static boolean isSameUse(Member one, Member other) {
-    return one.id().equals(other.id()) && one.acceptor().equals(other.acceptor())
+    return one.id().equals(other.id()) && one.address().equals(other.address())
         && one.role() == other.role();
   }
 
@@ -121,15 +121,15 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
       return;
     }
     NodeId id = member.id();
-    var plugin = (Plugins.Passive) config.passives().get(member.acceptor().getScheme());
-    Transport.PeerReceiver inbox = inboxes.apply(new Answers(member.acceptor()));
+    var plugin = (Plugins.Passive) config.passives().get(member.address().getScheme());
+    Transport.PeerReceiver inbox = inboxes.apply(new Answers(member.address()));
     PassiveAcceptorProxy passiveAcceptorProxy = new PassiveAcceptorProxy(
         context, id, own -> new LogReconfigPlugin().create(own),
         message -> inbox.onMessage(id, message));
     PassiveAcceptorThread thread = new PassiveAcceptorThread(
         "synod-" + context.self() + "-" + id, member, passiveAcceptorProxy,
         () -> plugin.open(
-            member.acceptor(), new Plugins.PassiveClient(
+            member.address(), new Plugins.PassiveClient(
                 config.cluster(), context.self(), id, Incarnation.random(random)),
             new KryoCodec(), config.settings(), PassiveAcceptorThreads::startHelper),
         plugin.voteBytes(),
@@ -164,7 +164,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
     @Override
     public void onMessage(NodeId from, Message message) {
       PassiveAcceptorThread current = threads.get(from);
-      if (current == null || current.member().acceptor().equals(address)) {
+      if (current == null || current.member().address().equals(address)) {
         node.accept(from, message);
       }
     }

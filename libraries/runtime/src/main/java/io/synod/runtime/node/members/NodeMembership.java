@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Passes requests about members from any thread to the loop. */
 public final class NodeMembership implements Membership {
@@ -85,7 +86,7 @@ public final class NodeMembership implements Membership {
       return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
     }
     return facts().thenCompose(f -> plan(
-        completed(change, applied(change, f.replaced()), f.logFormat()),
+        completed(change, f.replaced(), applied(change, f.replaced()), f.logFormat()),
         f, List.of()));
   }
 
@@ -96,8 +97,9 @@ public final class NodeMembership implements Membership {
     return isMember ? before : change.applyTo(before);
   }
 
-  private Configuration completed(Change change, Configuration wanted, int logFormat) {
-    requireReadableNames(wanted, logFormat);
+  private Configuration completed(
+      Change change, Configuration before, Configuration wanted, int logFormat) {
+    requireReadable(before, wanted, logFormat);
     Plugins.Consensus own = services.config.module(Slot.CONSENSUS, Plugins.Consensus.class);
     if (change instanceof Change.Mode && own.mode().isEmpty()) {
       throw new IllegalArgumentException(Slot.CONSENSUS.key() + " = " + own.name()
@@ -108,8 +110,9 @@ public final class NodeMembership implements Membership {
   }
 
   /** A leader of an earlier release could not read the request. A new log is about to rise. */
-  private static void requireReadableNames(Configuration wanted, int level) {
-    Optional<String> refusal = Feature.refusalOfNames(wanted.ids(), level);
+  private static void requireReadable(Configuration before, Configuration wanted, int level) {
+    Optional<String> refusal = Feature.refusalOfNames(wanted.ids(), level)
+        .or(() -> Feature.refusalOfSites(before, wanted, level));
     if (refusal.isPresent() && level > Feature.NEW_LOG) {
       throw new IllegalArgumentException(refusal.get());
     }
@@ -278,7 +281,7 @@ public final class NodeMembership implements Membership {
         core.members().client().change(expected, asked.text(),
         before -> {
           replaced.set(before);
-          return completed(asked, change.apply(before), core.report().status().logFormat());
+          return completed(asked, before, change.apply(before), core.report().status().logFormat());
         },
         new ReconfigurationClient.Listener() {
           @Override
@@ -299,8 +302,10 @@ public final class NodeMembership implements Membership {
       return outcome;
     }
     Configuration after = active.configuration();
+    Configuration last = before.apply(after);
     return new ChangeOutcome.Active(active.era(), after, active.safeToStop(),
-        QuorumShift.warning(rules().quorums(), before.apply(after), after).stream().toList());
+        Stream.concat(QuorumShift.warning(rules().quorums(), last, after).stream(),
+            rules().siteWarnings(last, after).stream()).toList());
   }
 
   @Override

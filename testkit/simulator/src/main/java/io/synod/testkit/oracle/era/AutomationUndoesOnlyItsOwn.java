@@ -35,7 +35,9 @@ public final class AutomationUndoesOnlyItsOwn extends Oracle {
   private void decided(Era era) {
     Configuration before = eras.of(new Era(era.number() - 1));
     Configuration after = eras.of(era);
-    boolean requested = eras.isRequested(era, after);
+    // An operator may ask for a learner just when a leader suspends that member.
+    boolean requested = eras.isRequested(era, after)
+        && Suspension.in(before).containsAll(Suspension.in(after));
     if (requested) {
       suspended.removeIf(id -> !Suspension.of(after, id)); // the operator has decided otherwise
     } else {

@@ -20,7 +20,7 @@ final class CrashFaults implements FaultInjector {
   @Override
   public void start(FaultKind kind) {
     switch (kind) {
-      case CRASH -> context.every(3 * EventSimulator.SECOND, () -> crash(kind, context.any()));
+      case CRASH -> context.every(3 * EventSimulator.SECOND, this::crashNodeOrSite);
       case CRASH_AT_EFFECT -> context.every(2 * EventSimulator.SECOND, this::planAtEffect);
       case CRASH_AT_START -> context.every(3 * EventSimulator.SECOND, this::planAtStart);
       case CRASH_AT_SNAPSHOT -> context.every(2 * EventSimulator.SECOND, this::planAtSnapshot);
@@ -28,6 +28,13 @@ final class CrashFaults implements FaultInjector {
       case CRASH_ALL -> context.every(8 * EventSimulator.SECOND, this::all);
       default -> { }
     }
+  }
+
+  private void crashNodeOrSite() {
+    SimulatedMachine node = context.any();
+    context.siteOf(context.nodes().indexOf(node)).ifPresentOrElse(
+        site -> site.forEach(index -> crash(FaultKind.CRASH, context.nodes().get(index))),
+        () -> crash(FaultKind.CRASH, node));
   }
 
   private boolean crash(FaultKind kind, SimulatedMachine node) {

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
@@ -37,6 +38,13 @@ public final class FaultContext {
     this.spacing = targets.spacing();
     this.wrongClocks = targets.clocks().wrong();
     this.firstWrong = simulator.stream("wrong clocks").nextInt(nodes.size());
+  }
+
+  /** With sites, every second time: the nodes that fail with the site or region of that one. */
+  Optional<List<Integer>> siteOf(int node) {
+    SimulatedSites sites = SimulatedSites.of(choice.options().variant());
+    return sites.isEmpty() || random.nextBoolean() ? Optional.empty()
+        : Optional.of(sites.beside(node, random.nextBoolean(), size()));
   }
 
   public SeededRandom random() {

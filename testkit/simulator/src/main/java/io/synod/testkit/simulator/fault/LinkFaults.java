@@ -8,6 +8,7 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Injects faults of links: slow ones, unstable ones, and partitions in many patterns. */
 public final class LinkFaults implements FaultInjector {
@@ -81,7 +82,15 @@ public final class LinkFaults implements FaultInjector {
 
   private void partition() {
     int pivot = context.anyIndex();
-    cut(FaultKind.PARTITION, PLAIN[random.nextInt(PLAIN.length)].links(pivot, context.size()));
+    cut(FaultKind.PARTITION, context.siteOf(pivot).map(this::around)
+        .orElseGet(() -> PLAIN[random.nextInt(PLAIN.length)].links(pivot, context.size())));
+  }
+
+  private LinkSet around(List<Integer> site) {
+    LinkSet links = new LinkSet();
+    IntStream.range(0, context.size()).filter(other -> !site.contains(other))
+        .forEach(other -> site.forEach(inside -> links.addBoth(inside, other)));
+    return links;
   }
 
   private void oneWay() {

@@ -11,6 +11,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
 import io.synod.serving.host.HostedVariant;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SeededSettings;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The variants of a run, with drawn settings, as {@link HostedVariant} adapts them. */
@@ -60,7 +62,9 @@ final class GroupVariants {
   }
 
   static Shape shape(Variant variant, int copies, List<String> passives, String quorum) {
-    return rules(variant).shape(copies, passives).with(resolved(variant, quorum));
+    SimulatedSites sites = SimulatedSites.of(variant);
+    return rules(variant).shape(copies, passives).with(resolved(variant, quorum)).in(
+        IntStream.range(0, sites.isEmpty() ? 0 : copies).mapToObj(sites::at).toList());
   }
 
   /** The keys only tell variants apart: the simulator finds the plugins by the name. */

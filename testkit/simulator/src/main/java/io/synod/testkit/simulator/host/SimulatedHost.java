@@ -7,6 +7,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.ReplicaPlan;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.node.SimulatedMachine;
@@ -27,7 +28,6 @@ import java.util.function.UnaryOperator;
 final class SimulatedHost extends SimulatedMachine {
   /** The operations on the disk in a collection of the journal, or in a removal. */
   private static final int HOUSEKEEPING_STEPS = 12;
-  private static final int ZONES = 3;
   /** Too short for a disk that hangs. */
   private static final long LIMP = 3 * EventSimulator.SECOND;
 
@@ -290,7 +290,7 @@ final class SimulatedHost extends SimulatedMachine {
   }
 
   String zone() {
-    return "z" + index() % ZONES;
+    return SimulatedSites.OF_HOSTS.at(index());
   }
 
   SortedMap<NodeId, PeerAddress> founders() {

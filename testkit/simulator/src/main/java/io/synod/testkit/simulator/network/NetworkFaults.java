@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.network;
 
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.MessageChange;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -19,6 +20,7 @@ public final class NetworkFaults {
   private final int[][] cuts;
   private final long[][] meanDelay;
   private final long[][] bandwidth;
+  private final long[][] distance;
   private DelayShape shape = DelayShape.EXPONENTIAL;
   private long usualDelay = 200_000;
   private int burst = 1;
@@ -41,6 +43,7 @@ public final class NetworkFaults {
     this.cuts = new int[nodes][nodes];
     this.meanDelay = new long[nodes][nodes];
     this.bandwidth = new long[nodes][nodes];
+    this.distance = new long[nodes][nodes];
     usual(usualDelay);
   }
 
@@ -57,6 +60,15 @@ public final class NetworkFaults {
     usualDelay = delay;
     for (long[] row : meanDelay) {
       Arrays.fill(row, delay);
+    }
+  }
+
+  /** Adds the time between the sites of two nodes to each message. That is no fault. */
+  public void distances(SimulatedSites sites) {
+    for (int from = 0; from < nodes; from++) {
+      for (int to = 0; to < nodes; to++) {
+        distance[from][to] = sites.oneWayNanos(from, to);
+      }
     }
   }
 
@@ -91,7 +103,7 @@ public final class NetworkFaults {
 
   /** Draws the delay of the next message. */
   long delay(SeededRandom random, int from, int to) {
-    return burst * shape.draw(random, meanDelay[from][to]);
+    return burst * shape.draw(random, meanDelay[from][to]) + distance[from][to];
   }
 
   public void loss(double chance) {

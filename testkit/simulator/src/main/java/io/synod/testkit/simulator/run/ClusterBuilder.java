@@ -7,6 +7,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.disk.DiskFaults;
@@ -67,8 +68,8 @@ public final class ClusterBuilder {
 
   /** Era 0 with these members. */
   public static Configuration initial(Variant variant, List<Seat> seats) {
-    List<Member> members = seats.stream().map(seat -> new Member(
-        seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role())).toList();
+    List<Member> members = seats.stream().map(SimulatedSites.of(variant)::place).map(seat ->
+        new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role())).toList();
     return new Configuration(
         members, variant.quorumSpec(), variant.consensus().mode());
   }

@@ -7,6 +7,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Role;
 import io.synod.reconfig.goal.Roster;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -97,7 +98,7 @@ final class GoalSetter {
     List<Seat> seats = new ArrayList<>(
         mains.subList(0, acceptors + random.nextInt(mains.size() - acceptors + 1)));
     if (mains.size() < run.nodes().size() && random.nextBoolean()) {
-      random.shuffled(run.nodes()).stream().map(GoalSetter::seat)
+      random.shuffled(run.nodes()).stream().map(this::seat)
           .filter(seat -> !mains.contains(seat))
           .limit(first.auxiliaries().size() + random.nextInt(2))
           .forEach(seat -> seats.add(seat.as(Role.AUXILIARY)));
@@ -108,14 +109,14 @@ final class GoalSetter {
   /** Those that can keep the log. Beside auxiliaries, one more machine is too small for that. */
   List<Seat> largeMachines() {
     Configuration first = run.eras().of(Era.ZERO);
-    List<Seat> seats = run.nodes().stream().map(GoalSetter::seat)
+    List<Seat> seats = run.nodes().stream().map(this::seat)
         .filter(seat -> !first.isAuxiliary(seat.id())).toList();
     boolean hasSmall = seats.size() < run.nodes().size() && seats.size() > mains(first) + 1;
     return hasSmall ? seats.subList(0, seats.size() - 1) : seats;
   }
 
-  private static Seat seat(SimulatedNode node) {
-    return Seat.parse(node.id() + "@" + node.id() + ":1");
+  private Seat seat(SimulatedNode node) {
+    return SimulatedSites.of(run.variant()).place(Seat.parse(node.id() + "@" + node.id() + ":1"));
   }
 
   /** Whether any candidate can take the place of any acceptor. */

@@ -27,6 +27,7 @@ import io.synod.testkit.simulator.ClusterSizes;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.SimulatedProgram;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
@@ -126,6 +127,7 @@ public final class NodeCluster implements Subject {
     this.eras = new PossibleConfigurations(initial);
     FaultCounts counts = new FaultCounts();
     this.networkFaults = new NetworkFaults(size, counts);
+    networkFaults.distances(SimulatedSites.of(variant));
     this.copies = new OldCopyRejected(findings, findings::loseData);
     this.clocks = FaultTargets.Clocks
         .ofNodes(options, size, variant.settings().get(LeaseSettings.DRIFT))
@@ -459,7 +461,7 @@ public final class NodeCluster implements Subject {
     observer.idle();
     simulator.runUntil(simulator.now() + CALM);
     // The leader may just be yielding to a preferred member.
-    boolean mayYield = !LeaderPreference.of(variant.settings()).order().isEmpty();
+    boolean mayYield = !LeaderPreference.names(variant.settings()).isEmpty();
     long limit = simulator.now() + CALM;
     while (mayYield && !observer.settled() && simulator.violations().isEmpty()
         && simulator.now() < limit) {

@@ -14,10 +14,12 @@ import io.synod.quorum.MajorityPlugin;
 import io.synod.quorum.ToleratedFailures;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.quorum.RandomSites;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.net.URI;
@@ -47,6 +49,8 @@ final class Reconfigurer {
   private final SeededRandom systems;
   private final SeededRandom learners;
   private final SeededRandom authorities;
+  private final SeededRandom places;
+  private final SimulatedSites sites;
   private final boolean changesVariant;
   private final boolean changesModes;
   private final Variant variant;
@@ -61,6 +65,8 @@ final class Reconfigurer {
       EventSimulator simulator, Variant variant, List<SimulatedNode> nodes,
       PossibleConfigurations eras, ViolationReporter reporter, boolean changesVariant) {
     this.authorities = simulator.stream("authorities");
+    this.places = simulator.stream("sites");
+    this.sites = SimulatedSites.of(variant);
     this.changesVariant = changesVariant;
     this.simulator = simulator;
     this.random = simulator.stream("reconfigurer");
@@ -176,7 +182,8 @@ final class Reconfigurer {
     List<NodeId> outside = new ArrayList<>(ClusterBuilder.ids(nodes.size()));
     outside.removeAll(current().ids());
     if (!outside.isEmpty() && addsLearner()) {
-      return new Change.Add(seat(outside.get(learners.nextInt(outside.size())), Role.LEARNER));
+      return new Change.Add(
+          sites.place(seat(outside.get(learners.nextInt(outside.size())), Role.LEARNER)));
     }
     return changesModes && modes.chance(MODE_CHANGES)
         ? new Change.Mode(modes.nextBoolean() ? ConsensusMode.CLASSIC : ConsensusMode.FAST)
@@ -202,9 +209,19 @@ final class Reconfigurer {
     if (!pool.isEmpty() && addsLearner()) {
       seats.add(seat(pool.get(learners.nextInt(pool.size())), Role.LEARNER));
     }
+    return withQuorums(placed(seats));
+  }
+
+  /** Half of the changes say that a member is in another site than its machine. */
+  private List<Seat> placed(List<Seat> seats) {
+    List<Seat> placed = seats.stream().map(sites::place).toList();
+    return sites.isEmpty() || places.nextBoolean() ? placed : RandomSites.moved(places, placed);
+  }
+
+  private Change.SetWithQuorum withQuorums(List<Seat> seats) {
     Set<NodeId> acceptors = new TreeSet<>();
     seats.stream().filter(seat -> seat.role().votes()).forEach(seat -> acceptors.add(seat.id()));
-    Change.SetWithQuorum wanted = new Change.SetWithQuorum(seats, quorums(acceptors));
+    Change.SetWithQuorum wanted = new Change.SetWithQuorum(seats, quorums(seats, acceptors));
     Change.SetWithQuorum own =
         new Change.SetWithQuorum(seats, variant.quorumSpec());
     return bears(wanted) ? wanted
@@ -223,12 +240,15 @@ final class Reconfigurer {
   }
 
   /** Usually the first quorum system, sometimes another one. */
-  private String quorums(Set<NodeId> members) {
+  private String quorums(List<Seat> seats, Set<NodeId> members) {
     if (VariantTraits.of(variant).hasAuxiliaries()) {
       return initial.quorum();
     }
     if (VariantTraits.of(variant).countsCrashes()) {
       return "diskless:crashes=" + (1 + random.nextInt((members.size() - 1) / 2));
+    }
+    if (!sites.isEmpty() && members.size() >= 3 && places.nextBoolean()) {
+      return RandomSites.rule(places, seats);
     }
     // Among fewer than three, only the variant's own quorums tolerate a failure.
     return members.size() < 3 ? initial.quorum() : switch (random.nextInt(6)) {

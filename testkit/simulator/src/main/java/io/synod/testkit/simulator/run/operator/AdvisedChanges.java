@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /** An operator who wants to give a member a vote, and types whatever a refusal advises. */
 record AdvisedChanges(Site site) {
   private static final long GIVES_UP = 5 * EventSimulator.SECOND;
-  private static final Pattern ADVICE =
-      Pattern.compile("'(?:synod )?(?:members )?(?:remove (\\w+)|replace (\\w+) (\\w+@[^' ]+))'");
+  private static final Pattern ADVICE = Pattern.compile(
+      "'(?:synod )?(?:members )?(?:remove (\\w+)|replace (\\w+) ([\\w/]+@[^' ]+))'");
 
   /** The member is a new learner if a machine is free, and otherwise one that votes already. */
   void giveVote(SeededRandom random) {
@@ -38,7 +38,7 @@ record AdvisedChanges(Site site) {
 
   private Optional<Seat> addLearner() {
     return site.spares().stream()
-        .map(node -> Seat.of(node.id(), Addresses.of(node.id()))).findFirst()
+        .map(node -> site.seat(node.id(), Addresses.of(node.id()))).findFirst()
         .filter(seat -> ask(new Change.Add(seat.as(Role.LEARNER))) instanceof ChangeOutcome.Active);
   }
 

@@ -11,6 +11,7 @@ import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.MachineObserver;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.machine.ReplicaDeterminism;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.disk.DiskFaults;
 import io.synod.testkit.simulator.machine.Application;
@@ -116,7 +117,8 @@ final class OtherCluster {
     Console console = console();
     for (SimulatedNode node : nodes.stream().filter(each -> !each.up()).limit(2).toList()) {
       node.start();
-      Change add = new Change.Add(Seat.of(node.id(), Addresses.of(node.id())));
+      Change add = new Change.Add(SimulatedSites.of(site.run().variant())
+          .place(Seat.of(node.id(), Addresses.of(node.id()))));
       ChangeOutcome outcome =
           console.change(console.awaitLeader(), add, 30 * EventSimulator.SECOND);
       if (!(outcome instanceof ChangeOutcome.Active)) {

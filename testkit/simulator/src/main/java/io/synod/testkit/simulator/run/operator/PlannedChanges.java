@@ -4,6 +4,7 @@ import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.ChangePlan;
 import io.synod.api.membership.ChangePlan.FaultTolerance;
+import io.synod.api.membership.ChangePlan.SiteLoss;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
@@ -12,10 +13,12 @@ import io.synod.api.model.Member;
 import io.synod.api.model.Role;
 import io.synod.reconfig.change.ChangePlanner;
 import io.synod.reconfig.change.PlanInput;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.network.Addresses;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.quorum.RandomSites;
 import io.synod.testkit.simulator.run.NamedChange;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -110,8 +113,16 @@ record PlannedChanges(Site site) implements ChangePlanner.Places {
     site.console().requireService(1, "AcceptedChangeWorks", said);
     site.time().require("PlanAgrees", said + ", and promises " + planned,
         () -> !site.console().active().sameMembers(made) // a leader has suspended a member
-            || tolerance().filter(now -> now.tolerates() == planned.tolerates()).isPresent(),
+            || tolerance().filter(now -> isAsPlanned(now, planned)).isPresent(),
         () -> "the leader says " + tolerance());
+  }
+
+  /** A plan does not know who will lead. */
+  private static boolean isAsPlanned(FaultTolerance now, FaultTolerance planned) {
+    return now.tolerates() == planned.tolerates() && planned.sites().entrySet().stream().allMatch(
+        loss -> now.sites().get(loss.getKey()) == loss.getValue()
+            || loss.getValue() != SiteLoss.CONTINUES
+                && now.sites().get(loss.getKey()) == SiteLoss.NEEDS_LEADER);
   }
 
   private Optional<FaultTolerance> tolerance() {
@@ -150,13 +161,21 @@ record PlannedChanges(Site site) implements ChangePlanner.Places {
         ? RandomQuorums.draw(random, active.acceptors()) : site.run().variant().quorumSpec();
     List<Change> changes = new ArrayList<>(List.of(new Change.Quorum(quorum),
         new Change.SetMembers(recast), new Change.SetWithQuorum(recast, quorum)));
+    if (SiteTolerance.hasSites(active)) {
+      List<Seat> moved = RandomSites.moved(random, seats);
+      changes.add(new Change.SetMembers(moved));
+      if (hasFreeQuorums()) {
+        changes.add(new Change.Quorum(RandomSites.rule(random, seats)));
+        changes.add(new Change.SetWithQuorum(moved, RandomSites.rule(random, moved)));
+      }
+    }
     if (seats.size() > 1) {
       changes.add(new Change.Remove(seats.get(0).id()));
     }
     if (site.run().variant().consensus().mode().isPresent()) {
       changes.add(new Change.Mode(random.shuffled(List.of(ConsensusMode.values())).get(0)));
     }
-    site.spares().stream().findFirst().map(node -> Seat.of(node.id(), Addresses.of(node.id())))
+    site.spares().stream().findFirst().map(node -> site.seat(node.id(), Addresses.of(node.id())))
         .ifPresent(spare -> changes.addAll(List.of(new Change.Add(spare.as(Role.LEARNER)),
             new Change.Add(spare.as(role)), new Change.Replace(one.id(), spare.as(one.role())))));
     return random.shuffled(changes).get(0);

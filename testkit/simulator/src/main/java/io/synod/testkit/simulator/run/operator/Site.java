@@ -1,7 +1,12 @@
 package io.synod.testkit.simulator.run.operator;
 
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.FixedLimit;
+import io.synod.api.transport.PeerAddress;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulatedSites;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.network.Addresses;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -85,6 +90,13 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
   List<SimulatedNode> spares() {
     return run.nodes().stream().filter(node -> node.up() && run.faults().hasSoundStore(node)
         && console().active().member(node.id()).isEmpty()).toList();
+  }
+
+  /** That node at that address, in the site that it has as a member, or else in its machine's. */
+  Seat seat(NodeId id, PeerAddress address) {
+    Seat plain = Seat.of(id, address);
+    return console().active().member(id).flatMap(Member::site).map(plain::in)
+        .orElseGet(() -> SimulatedSites.of(run.variant()).place(plain));
   }
 
   /** Cuts the links between these nodes and all others. */

@@ -2,13 +2,18 @@ package io.synod.testkit.simulator.run.operator;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangePlan.FaultTolerance;
+import io.synod.api.membership.ChangePlan.SiteLoss;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.SitePath;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.ModuleSwaps;
+import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.run.RunParts;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -40,8 +45,13 @@ record TrustedStatus(Site site) {
     if (status.pending().isPresent() || status.change().isPresent()) {
       return; // the plan then refuses to say more
     }
-    List<NodeId> failed = victims(status, random);
     site.run().faults().happened(FaultKind.TRUSTED_STATUS);
+    Optional<FaultTolerance> ofSites = status.tolerance().filter(said -> !said.sites().isEmpty());
+    if (ofSites.isPresent() && random.nextInt(4) > 0) {
+      loseSite(asked, ofSites.get(), earlier, random);
+      return;
+    }
+    List<NodeId> failed = victims(status, random);
     stop(failed);
     if (earlier.isEmpty() || !failed.isEmpty()) {
       site.console().requireService(site.manyCommands(), "ToleratesWhatItSays", asked.id()
@@ -51,6 +61,30 @@ record TrustedStatus(Site site) {
     if (site.run().faults().budget().stable()) {
       site.console().requireReadyOnesServe();
     }
+  }
+
+  /** Both a promise and an alarm must come true. */
+  private void loseSite(
+      SimulatedNode asked, FaultTolerance status, List<NodeId> earlier, SeededRandom random) {
+    String lost = random.shuffled(List.copyOf(status.sites().keySet())).get(0);
+    SiteLoss loss = status.sites().get(lost);
+    String said = asked.id() + " has said that if " + lost + " is lost" + without(earlier) + ", "
+        + loss.description() + ", of " + status.configuration();
+    boolean isSure = earlier.isEmpty() && status.silent().isEmpty();
+    stop(status.configuration().members().stream().filter(member -> !earlier.contains(member.id())
+        && member.site().filter(its -> SitePath.isIn(its, lost)).isPresent()).map(Member::id)
+        .toList());
+    if (loss == SiteLoss.CONTINUES || loss == SiteLoss.NEEDS_LEADER && readsOnce()) {
+      site.console().requireService(site.manyCommands(), "ToleratesWhatItSays", said);
+    } else if (loss != SiteLoss.NEEDS_LEADER && isSure && asked.up()
+        && site.console().applies(asked, STEADY)) {
+      throw site.time().violated("NoFalseAlarm", said, "a command is applied without that site");
+    }
+  }
+
+  /** No node can know whether the consensus plugin of another one needs a read quorum again. */
+  private boolean readsOnce() {
+    return !ModuleSwaps.areIn(site.run().variant());
   }
 
   private static String without(List<NodeId> failed) {
@@ -134,9 +168,13 @@ record TrustedStatus(Site site) {
     } else if (word == 1) {
       String step = asked.id() + " is asked whether " + other.id() + " may stop" + without(failed);
       if (new Handovers(site).whyNeeded(asked, other, step).isEmpty()) {
+        Configuration active = site.console().active();
         stop(List.of(other.id()));
-        site.console().requireService(site.manyCommands(), "ToleratesWhatItSays",
-            step + ", and it agrees");
+        if (readsOnce() || VariantTraits.of(site.run().variant()).tolerance(active)
+            .survives(new TreeSet<>(failed))) {
+          site.console().requireService(site.manyCommands(), "ToleratesWhatItSays",
+              step + ", and it agrees");
+        }
       }
     } else {
       PlannedChanges changes = new PlannedChanges(site);

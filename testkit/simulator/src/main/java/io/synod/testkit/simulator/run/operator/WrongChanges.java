@@ -38,7 +38,7 @@ record WrongChanges(Site site) {
         .map(SimulatedNode::id).filter(id -> random.nextBoolean()).findFirst().orElse(NEWCOMER);
     PeerAddress address = random.nextInt(3) == 0 && !moved.equals(asked.id())
         ? Addresses.of(asked.id()) : ELSEWHERE;
-    Seat seat = Seat.of(moved, address);
+    Seat seat = site.seat(moved, address);
     Change change = site.console().active().member(moved)
         .map(member -> moveTo(seat.as(member.role()), random))
         .orElse(new Change.Add(seat));
