@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  */
 final class ReaderShell implements AutoCloseable {
   private static final Pattern PORT =
-      Pattern.compile("\\b([678]3[67][1-6]|80[89][1-3]|7401|5000)\\b");
+      Pattern.compile("\\b([678]3[67][1-8]|80[89][1-3]|7401|5000)\\b");
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
