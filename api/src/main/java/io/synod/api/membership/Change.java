@@ -95,7 +95,14 @@ public sealed interface Change {
     @Override
     public Configuration applyTo(Configuration before) {
       List<Member> members = new ArrayList<>(before.members());
-      members.remove(named(before, old));
+      Member replaced = named(before, old);
+      if (replaced.site().isPresent() && seat.site().isEmpty() && seat.role().votes()
+          && replaced.role().votes()) {
+        throw new IllegalArgumentException(seat.id() + " has no site, but replaces an acceptor in "
+            + replaced.site().get() + ": write its site before the name, as in "
+            + replaced.site().get() + "/" + seat.id() + "@" + seat.member().displayAddress());
+      }
+      members.remove(replaced);
       members.removeIf(spare -> spare.id().equals(seat.id()) && spare.role() == Role.LEARNER);
       if (members.stream().anyMatch(member -> member.id().equals(seat.id()))) {
         throw new IllegalArgumentException(seat.id() + " is already a member and cannot replace "

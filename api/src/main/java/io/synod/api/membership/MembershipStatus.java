@@ -1,6 +1,7 @@
 package io.synod.api.membership;
 
 import io.synod.api.MayGrow;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -29,13 +30,14 @@ import java.util.TreeMap;
  *     not in contact with the members, because it is an auxiliary or no member
  * @param roundTrips what each replica has measured to the others, without their disks. Empty if
  *     the acceptors have no sites, and in hosts
+ * @param authority who decides the next era, also if the configuration leaves that to the nodes
  */
 @MayGrow
 public record MembershipStatus(
     Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
     Optional<String> change, List<MemberStatus> memberStatuses,
     Optional<ChangePlan.FaultTolerance> tolerance,
-    SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips) {
+    SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips, Authority authority) {
   /** Copies the list and the outer map. */
   public MembershipStatus {
     memberStatuses = List.copyOf(memberStatuses);
@@ -48,7 +50,7 @@ public record MembershipStatus(
       Optional<String> change, List<MemberStatus> memberStatuses,
       Optional<ChangePlan.FaultTolerance> tolerance) {
     this(active, configuration, latestDecided, pending, change, memberStatuses, tolerance,
-        new TreeMap<>());
+        new TreeMap<>(), configuration.authority().orElse(Authority.LOG));
   }
 
   /** A status whose tolerance is unknown. */

@@ -17,7 +17,8 @@ public record NodeId(String name) implements Comparable<NodeId> {
       throw new IllegalArgumentException(
           "a node id is 1 to 64 letters, digits, '-' or '_', with single dots between them, but"
               + " was " + (name.length() > MAX
-                  ? name.length() + " characters long" : "'" + name + "'"));
+                  ? name.length() + " characters long" : "'" + name + "'")
+              + (name.contains("/") ? "; name a member without its site" : ""));
     }
     name = name.intern(); // each message compares several ids
   }

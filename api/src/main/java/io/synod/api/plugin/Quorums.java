@@ -57,8 +57,8 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
     Settings settings = settings(plugin, spec);
     List<String> missing = plugin.validate(settings);
     if (given.isEmpty() && !missing.isEmpty()) {
-      throw new IllegalArgumentException("the quorums '" + spec + "' need their parameters, as in"
-          + " weighted:n1=2,n2=1, because all nodes must use the same: "
+      throw new IllegalArgumentException("the quorums '" + spec + "' need their parameters, as in "
+          + example(spec) + ", because all nodes must use the same: "
           + String.join("; ", missing));
     }
     return plugin.create(configuration, settings);
@@ -122,6 +122,10 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
     return spec.split(":", 2)[0];
   }
 
+  private static String example(String spec) {
+    return name(spec).equals("sites") ? "sites:write=2/1" : "weighted:n1=2,n2=1";
+  }
+
   /**
    * The parameters in quorums such as {@code flexible:read=3}, in their order.
    *
@@ -137,7 +141,8 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
       int equals = entry.indexOf('=');
       if (equals <= 0 || equals == entry.length() - 1) {
         throw new IllegalArgumentException("quorum '" + spec
-            + "': expected key=value,… after the colon, but found '" + entry + "'");
+            + "': expected key=value,… after the colon, but found '" + entry + "'; an example is "
+            + example(spec));
       }
       if (parameters.put(entry.substring(0, equals), entry.substring(equals + 1)) != null) {
         throw new IllegalArgumentException("quorum '" + spec + "' gives '"

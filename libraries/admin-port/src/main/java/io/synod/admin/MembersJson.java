@@ -40,6 +40,7 @@ final class MembersJson {
     fields.put("quorum", status.configuration().quorum());
     fields.put("mode", mode(status.configuration()));
     fields.put("authority", authority(status.configuration()));
+    fields.put("decidedBy", status.authority().label());
     fields.put("members", statusOf(status.configuration(), node, status.memberStatuses()));
     fields.put("pending", status.pending().map(MembersJson::configuration).orElse(null));
     fields.putAll(tolerance(status));

@@ -73,6 +73,7 @@ final class TestContexts implements AutoCloseable {
     String self = keys.get("synod.node") + "@";
     Optional<String> address = given(keys, LISTEN).or(() ->
         Stream.of(keys.getOrDefault(MEMBERS, "").split(",")).map(String::strip)
+            .map(member -> member.replaceFirst("^[^@]*/", ""))
             .filter(member -> member.startsWith(self)).findFirst()
             .map(member -> member.substring(self.length()).replaceFirst("=.*", "")));
     Optional<String> directory =

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether the service would go on without one member: the others need a quorum, and a
@@ -87,7 +88,9 @@ final class StopCheck {
     } else if (!tolerance.survives(Collections.singleton(leaving))) {
       then.accept(Optional.of(whyIndispensable(active)));
     } else if (context.clock().nanos() - begin < GIVE_UP_NANOS) {
-      unfit.keySet().stream().filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
+      // The fit replicas too, because what they have said about their state machines expires.
+      Stream.concat(unfit.keySet().stream(), active.learners().stream()).distinct()
+          .filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
       TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
     } else if (goesOn) {
       then.accept(Optional.of("without it, the loss of the site " + String.join(" or ", sites)

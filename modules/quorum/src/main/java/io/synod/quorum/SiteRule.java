@@ -88,7 +88,7 @@ final class SiteRule {
       if (depth == 0) {
         throw refusal(member.id() + " has no site. Write it before the name, as in "
             + (term.size() == MAX_COUNTS ? "eu/a/" : "eu/") + member.id() + "@"
-            + member.displayAddress());
+            + member.displayAddress() + "; a tool that makes its own nodes takes --sites");
       } else if (depth + 1 != term.size()) {
         throw refusal(String.join("/", term) + " has " + term.size() + " counts, but a site such"
             + " as " + member.site().orElseThrow() + " needs " + (depth + 1) + ": one for each of"

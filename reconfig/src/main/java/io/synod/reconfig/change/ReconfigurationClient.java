@@ -218,7 +218,7 @@ public final class ReconfigurationClient {
         configurations.known(era).orElseGet(() -> configurations.configuration(lastEra()));
     try {
       Configuration wanted = ask.change.apply(before);
-      Optional<String> error = tracker.refused(wanted);
+      Optional<String> error = wanted.validationError().or(() -> tracker.refused(wanted));
       if (error.isPresent()) {
         throw new IllegalArgumentException(error.get());
       }

@@ -8,6 +8,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.peers.fitness.Unfit;
+import io.synod.reconfig.rules.SiteTolerance;
 import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,16 +112,25 @@ public record Roster(MemberGoal goal, Configuration configuration) {
       Optional<Member> member = configuration.member(seat.id());
       if (member.isEmpty() && seat.role().learns()) {
         gaps.add("the candidate " + seat + " is no member yet: start it, or check its address");
-      } else if (member.filter(now -> !now.acceptor().equals(seat.acceptor())).isPresent()) {
-        gaps.add(seat.id() + " has the address " + member.get().displayAddress()
-            + member.get().site().map(site -> " in " + site).orElse(
-                seat.site().isPresent() ? " and no site" : "")
-            + ": correct the goal, or run 'synod members replace " + seat.id() + " "
-            + seat.as(Suspension.lifted(configuration).member(seat.id()).orElseThrow().role())
-            + "'");
       }
+      member.flatMap(now -> otherPlace(now, seat)).ifPresent(gaps::add);
     }
     return gaps;
+  }
+
+  /** A member keeps a site that the goal leaves out, so a goal outlasts the first sites. */
+  private Optional<String> otherPlace(Member now, Seat candidate) {
+    Seat wanted = candidate.site().or(now::site).map(candidate::in).orElse(candidate)
+        .as(Suspension.lifted(configuration).member(now.id()).orElseThrow().role());
+    if (wanted.acceptor().equals(now.acceptor())) {
+      return Optional.empty();
+    } else if (wanted.site().isPresent() && !SiteTolerance.hasSites(configuration)) {
+      return Optional.of(now.id() + " has no site: correct the goal, or give all members their"
+          + " sites with 'synod members set " + wanted + ",…'");
+    }
+    return Optional.of(now.id() + " has the address " + now.displayAddress()
+        + now.site().map(site -> " in " + site).orElse("")
+        + ": correct the goal, or run 'synod members replace " + now.id() + " " + wanted + "'");
   }
 
   private String about(Unfit why, Role role) {

@@ -107,4 +107,16 @@ class NextStepTest {
     assertThat(plan.step().map(step -> step.wanted().acceptors().toString()).or(plan::obstacle)
         .orElse("nothing")).contains(expected);
   }
+
+  @ParameterizedTest
+  @CsvSource({"x/a, a, ''", "x/a, y/a, members replace a y/a@a:1", "a, x/a, members set x/a@a:1"})
+  void aGoalWithAnotherSiteNamesAChangeThatCanPass(String member, String candidate, String advice) {
+    Seat seat = seats(member).get(0);
+    Member only = new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role());
+    Roster roster = new Roster(new MemberGoal(seats(candidate), 1, Duration.ofSeconds(1)),
+        new Configuration(List.of(only), "majority"));
+
+    assertThat(roster.gaps(any -> Optional.empty())).hasSize(advice.isEmpty() ? 0 : 1)
+        .allMatch(gap -> gap.contains(advice));
+  }
 }

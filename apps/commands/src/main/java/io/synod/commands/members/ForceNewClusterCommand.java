@@ -140,6 +140,11 @@ final class ForceNewClusterCommand implements Callable<Integer> {
         + " values that " + lost.node() + " has voted for.");
     out().println("The values that it has voted for now count as decided, even if no client got an"
         + " answer.");
+    String before = newClusterFounder.lost().quorum();
+    if (!newClusterFounder.quorum().equals(before)) {
+      out().println("The new cluster begins with the quorums " + newClusterFounder.quorum()
+          + ". When it has its members, run 'synod members quorum " + before + "'.");
+    }
   }
 
   private void next(Map<String, String> changed) {

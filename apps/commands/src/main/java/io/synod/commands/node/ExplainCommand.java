@@ -57,6 +57,7 @@ import picocli.CommandLine.Spec;
 public final class ExplainCommand implements Callable<Integer> {
   private static final int MAX_NODES = 15;
   private static final int MAX_IN_SITES = 64;
+  private static final String WITH_MASTER = "vertical-paxos";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Spec
@@ -107,7 +108,10 @@ public final class ExplainCommand implements Callable<Integer> {
           + MAX_NODES);
     }
     try {
-      NodeConfig config = file == null ? ofVariant() : ConfigurationLoader.resolve(file, overrides);
+      Optional<RunningMembers> running = !isRunning ? Optional.empty()
+          : Optional.of(RunningMembers.of(admin.client().get("/members", TIMEOUT)));
+      NodeConfig config = file != null ? ConfigurationLoader.resolve(file, overrides) : ofVariant(
+          running.filter(RunningMembers::hasMaster).isPresent() ? WITH_MASTER : Variant.DEFAULT);
       ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
       ApplicationHosts hosts = DefaultApplication.installed().hosts();
       if (hosts.areIn(config.settings())) {
@@ -116,8 +120,8 @@ public final class ExplainCommand implements Callable<Integer> {
             + config.get(hosts.variant()) + "' with their replicas as --nodes"),
             spec.commandLine().getErr());
       }
-      if (isRunning) {
-        print(config, RunningMembers.of(admin.client().get("/members", TIMEOUT)));
+      if (running.isPresent()) {
+        print(config, running.get());
       } else if (config.variant().keepsRegisters()) {
         print(new AbdExplanation(config));
       } else {
@@ -129,10 +133,10 @@ public final class ExplainCommand implements Callable<Integer> {
     }
   }
 
-  private NodeConfig ofVariant() throws InvalidConfigurationException {
+  private NodeConfig ofVariant(String usual) throws InvalidConfigurationException {
     SiteLayout layout = sites.hasSites() ? sites.layout(spec, MAX_IN_SITES) : SiteLayout.NONE;
     return ConfigurationLoader.of(
-        new ClusterLayout(OptionValues.variant(variant == null ? Variant.DEFAULT : variant),
+        new ClusterLayout(OptionValues.variant(variant == null ? usual : variant),
             layout.isEmpty() ? nodes : layout.sites().size(), layout), Optional.empty(), overrides);
   }
 

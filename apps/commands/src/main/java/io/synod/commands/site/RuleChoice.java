@@ -64,7 +64,7 @@ record RuleChoice(
         .map(rule -> "sites:write=" + rule);
   }
 
-  List<String> sitesWith(SiteLoss loss) {
-    return losses.keySet().stream().filter(site -> losses.get(site) == loss).toList();
+  List<String> sitesWith(List<SiteLoss> kinds) {
+    return losses.keySet().stream().filter(site -> kinds.contains(losses.get(site))).toList();
   }
 }

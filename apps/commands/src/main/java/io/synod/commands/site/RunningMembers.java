@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The members of a running cluster, as their operator wants them, and what they have measured. */
-public record RunningMembers(Configuration configuration, Distances measured) {
+public record RunningMembers(Configuration configuration, boolean hasMaster, Distances measured) {
   /** Reads the answer of {@code GET /members}. */
   public static RunningMembers of(JsonNode answer) {
     List<Member> members = new ArrayList<>();
@@ -36,7 +36,8 @@ public record RunningMembers(Configuration configuration, Distances measured) {
       measured = sites.size() < 2 ? measured : measured.withShorter(sites.get(0), sites.get(1),
           Duration.of(trip.path("micros").asLong(), ChronoUnit.MICROS));
     }
-    return new RunningMembers(all, measured);
+    return new RunningMembers(
+        all, answer.path("decidedBy").asText().equals(Authority.MASTER.label()), measured);
   }
 
   private static Member member(JsonNode fields) {

@@ -49,7 +49,7 @@ public final class SiteExplanation {
     Table survived = new Table("quorums", "failures", "survives the loss of", "stops without",
         "can lose commands with");
     choices.forEach(row -> survived.row(label(row), row.tolerates(), sites(row, SiteLoss.CONTINUES),
-        sites(row, SiteLoss.STOPS), sites(row, SiteLoss.LOSES_COMMANDS)));
+        sites(row, SiteLoss.STOPS, SiteLoss.LOSES_COMMANDS), sites(row, SiteLoss.LOSES_COMMANDS)));
     survived.print(out);
     out.println();
     if (distances.isEmpty()) {
@@ -57,7 +57,7 @@ public final class SiteExplanation {
     } else {
       printCosts(out);
     }
-    out.println("* is in use. 'synod members quorum' changes the quorums of a running cluster.");
+    out.println("* is configured. 'synod members quorum' changes that in a running cluster.");
     out.flush();
   }
 
@@ -65,7 +65,7 @@ public final class SiteExplanation {
     NodeId leader = latencies.bestLeader();
     List<NodeId> quorum = smallestWriteQuorum(latencies);
     out.println("● a smallest write quorum of " + members.quorum()
-        + (distances.isEmpty() ? "" : ", among the nearest ones for the leader " + leader));
+        + (distances.isEmpty() ? "" : ", nearest to the best leader, " + leader));
     int width = sitesOf(members).stream().mapToInt(String::length).max().orElseThrow();
     for (String site : sitesOf(members)) {
       String name = "  " + site + " ".repeat(width - site.length()) + " │";
@@ -91,12 +91,15 @@ public final class SiteExplanation {
     return row.quorum() + (present.equals(Optional.of(row)) ? " *" : "");
   }
 
-  private static String sites(RuleChoice row, SiteLoss loss) {
-    List<String> sites = row.sitesWith(loss);
+  private static String sites(RuleChoice row, SiteLoss... losses) {
+    List<String> sites = row.sitesWith(List.of(losses));
     List<String> others =
         row.losses().keySet().stream().filter(site -> !sites.contains(site)).toList();
     if (sites.size() > 1 && others.isEmpty()) {
       return "any site";
+    } else if (sites.size() > 1
+        && row.losses().keySet().stream().allMatch(at -> sites.contains(at) == at.contains("/"))) {
+      return "any zone, no region";
     }
     return sites.size() > others.size() + 2 ? "any site but " + String.join(", ", others)
         : sites.isEmpty() ? null : String.join(", ", sites);

@@ -123,6 +123,9 @@ class SitesTest {
     cluster.start(3);
     Seat plain = Seat.of(NodeId.of("n4"), cluster.addresses(3).member());
     assertThat(change(leader, new Change.Replace(NodeId.of("n3"), plain))).asString()
+        .contains("n4 has no site", "as in ap/n4@");
+    int follower = 1;
+    assertThat(change(follower, new Change.Add(plain))).asString()
         .contains("n4 has no site", "as in eu/n4@");
 
     Change crowding = new Change.Replace(NodeId.of("n3"), plain.in("eu"));
@@ -143,6 +146,7 @@ class SitesTest {
     cluster.kill(4);
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(whyNeeded(0, "n4").orElseThrow())
         .contains("the loss of the site a or b or c would stop the service", "n5 does not answer"));
+    assertThat(whyNeeded(0, "n1").orElseThrow()).contains("the loss of the site b or c or d");
 
     cluster.start(4);
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(whyNeeded(0, "n4")).isEmpty());

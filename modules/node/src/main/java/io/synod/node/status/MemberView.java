@@ -5,6 +5,7 @@ import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -306,6 +307,7 @@ public final class MemberView implements MemberFacts.Source {
     return new MembershipStatus(known.active(), active(), decided, pending, change, all,
         active().learners().contains(context.self())
             ? Optional.of(tolerance.of(active(), pending, all, this, leaderInOffice()))
-            : Optional.empty(), roundTrips);
+            : Optional.empty(), roundTrips,
+        configurations.decidedByLog(active()) ? Authority.LOG : Authority.MASTER);
   }
 }

@@ -12,7 +12,9 @@ public final class SpellingHints {
 
   /** "; did you mean …?", or an empty text. */
   public static String hint(String word, Collection<String> known) {
-    return to(word, known).map(k -> "; did you mean " + k + "?").orElse("");
+    boolean isRule = word.contains("/") && known.contains("sites");
+    return (isRule ? Optional.of("sites:write=" + word.replaceFirst("^write=", ""))
+        : to(word, known)).map(k -> "; did you mean " + k + "?").orElse("");
   }
 
   public static Optional<String> to(String word, Collection<String> known) {

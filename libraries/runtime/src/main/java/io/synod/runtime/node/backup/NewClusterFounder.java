@@ -195,10 +195,19 @@ public final class NewClusterFounder implements AutoCloseable {
         ? lost.authority(Authority.LOG).quorum(MajorityPlugin.NAME) : lost;
   }
 
+  private Configuration alone(Incarnation store) {
+    return survivorState.alone(withUsableAuthority(lost()),
+        new Member(config.node(), store, seat().acceptor(), seat().role()));
+  }
+
+  /** The quorums with which the new cluster begins. */
+  public String quorum() {
+    return alone(Incarnation.FIRST_STORE).quorum();
+  }
+
   private void write(String cluster, Path directory) throws StorageException {
     Incarnation incarnation = Incarnation.random(new SecureRandom());
-    Member only = new Member(config.node(), incarnation, seat().acceptor(), seat().role());
-    Configuration alone = survivorState.alone(withUsableAuthority(lost()), only);
+    Configuration alone = alone(incarnation);
     try (Storage storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class)
         .open(directory, cluster, config.node(), incarnation, config.settings())) {
       storage.journal().replay((position, bytes) -> {});
