@@ -143,12 +143,22 @@ final class QuorumPhase {
     boolean leads = variant.election().fixedLeader(variant.settings())
         .filter(id -> quorums.acceptors().contains(id) && !left.contains(id)).isEmpty();
     return leads && keptLeader.map(left::contains).orElseGet(() -> quorums.isReadQuorum(left))
-        && (replaced || quorums.isWriteQuorum(left));
+        && (replaced || quorums.isWriteQuorum(left)) && grantLease(configuration, left);
+  }
+
+  /** Beside passive acceptors, more than half of the processes must grant a lease on leadership. */
+  private boolean grantLease(Configuration configuration, Set<NodeId> acceptors) {
+    if (configuration.passive().isEmpty() || !variant.election().needsLease()) {
+      return true;
+    }
+    long granting = acceptors.stream().filter(configuration::mayLead).count()
+        + processes(configuration).size();
+    return 2 * granting > configuration.ids().stream().filter(configuration::mayLead).count();
   }
 
   /**
    * With passive acceptors one process suffices: the one that has applied the most, because passive
-   * acceptors do not keep decisions. An election by lease needs more than half of the processes.
+   * acceptors do not keep decisions. Under an election by lease, all proposers stay.
    */
   private List<NodeId> processes(Configuration configuration) {
     List<SimulatedNode> proposers = nodes.stream().filter(SimulatedNode::votes)
