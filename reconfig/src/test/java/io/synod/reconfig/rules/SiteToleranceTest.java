@@ -174,7 +174,8 @@ class SiteToleranceTest {
   void theLossOfEachSiteMeansWhatTheSetsSay() {
     Random random = new Random(4);
     for (Drawn drawn : fulfilled(4, 300, 1, 8)) {
-      int down = random.nextInt(drawn.all() + 1) & random.nextInt(drawn.all() + 1) & ~1;
+      int half = random.nextInt(drawn.all() + 1);
+      int down = half & random.nextInt(drawn.all() + 1) & ~1;
       Map<String, SiteLoss> expected = new TreeMap<>();
       drawn.sites().stream().flatMap(site -> Stream.of(site, site.split("/", -1)[0]))
           .forEach(site -> {
