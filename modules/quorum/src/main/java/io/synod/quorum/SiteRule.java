@@ -7,7 +7,6 @@ import io.synod.api.model.SitePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -108,7 +107,7 @@ final class SiteRule {
     positions.forEach(
         i -> sites.computeIfAbsent(paths.get(i).get(level), any -> new ArrayList<>()).add(i));
     if (isName(count)) {
-      sites.keySet().retainAll(Set.of(count));
+      sites.keySet().removeIf(site -> !site.equals(count));
     }
     return Threshold.ofParts(isName(count) ? 1 : number(count, sites.size()),
         sites.values().stream().map(there -> threshold(term, level + 1, there, paths)).toList());
