@@ -226,6 +226,7 @@ public final class NodeCore implements MessageHandler {
 
   @Override
   public void onDown(NodeId peer) {
+    replication.formats().onDown(peer);
     peers.alarms().onDown(peer);
     events.dispatch();
   }

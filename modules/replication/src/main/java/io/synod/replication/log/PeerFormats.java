@@ -90,6 +90,12 @@ public final class PeerFormats implements Formats {
     }
   }
 
+  /** The process of that peer has ended, and the next one may run another release. */
+  public void onDown(NodeId peer) {
+    highest.remove(peer);
+    askedAt.remove(peer);
+  }
+
   void onFormat(NodeId from, LogFormat message) {
     highest.put(from, new Answer(message.version(), now()));
     if (message.asks()) {

@@ -67,6 +67,17 @@ class LogFormatUpgradeTest {
     upgrade.endOfTurn();
   }
 
+  @Test
+  void aPeerThatHasEndedGetsNothingNewUntilItHasNamedItsRelease() {
+    lead(HIGHEST - 1, LevelSettings.MANUAL);
+    runs(N2, HIGHEST);
+    assertThat(peers.peerReads(N2, Feature.MACHINE_PROGRESS)).isTrue();
+
+    peers.onDown(N2);
+
+    assertThat(peers.peerReads(N2, Feature.MACHINE_PROGRESS)).isFalse();
+  }
+
   private void runs(NodeId peer, int level) {
     upgrade.onMessage(peer, new LogFormat(level, false));
   }
