@@ -178,10 +178,14 @@ class SwapsTest {
   }
 
   private void leaseSettings() throws Exception {
-    List<String> warnings = new ArrayList<>();
-    round(Map.of("synod.lease.duration", "300ms", "synod.clock.drift-percent", "7"), stopped ->
-        ids().stream().filter(id -> !id.equals(stopped)).forEach(id -> warnings.add(warning(id))));
-    assertThat(warnings).anyMatch(text -> text.contains("LEASE reads ask a quorum"));
+    keys.putAll(Map.of("synod.lease.duration", "300ms", "synod.clock.drift-percent", "7"));
+    List<NodeId> order = leaderLast();
+    restart(order.get(0), id -> { });
+    eventuallyInParallel(
+        () -> assertThat(ids()).allMatch(id -> warning(id).contains("LEASE reads ask a quorum")));
+    for (NodeId next : order.subList(1, order.size())) {
+      restart(next, id -> { });
+    }
     eventuallyInParallel(
         () -> assertThat(ids()).noneMatch(id -> warning(id).contains("different settings")));
   }
