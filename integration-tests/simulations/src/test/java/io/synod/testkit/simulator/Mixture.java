@@ -48,6 +48,10 @@ record Mixture(Map<Slot, String> plugins, List<Seat> seats) {
     String usual = reserve ? "cheap" : master ? any(random, "all", "flexible:read=1")
         : stable ? "majority" : "diskless";
     plugins.put(Slot.QUORUM, random.nextBoolean() ? usual : quorums(random, seats));
+    if (random.nextInt(10) == 0) {
+      plugins.put(Slot.QUORUM, "sites:write=" + any(random, "majority/all", "2/1", "all/1"));
+      seats.replaceAll(seat -> seat.in("site" + seats.indexOf(seat) % 3));
+    }
     return new Mixture(plugins, seats);
   }
 
@@ -78,7 +82,8 @@ record Mixture(Map<Slot, String> plugins, List<Seat> seats) {
     String drawn = voters.size() < 3 ? "majority" : RandomQuorums.draw(
         new EventSimulator(random.nextLong()).stream("quorums"), new TreeSet<>(voters));
     return any(random, "majority", "all", "cheap", "diskless", "flexible:read=" + size,
-        "flexible:write=" + size, "flexible:read=2,write=" + size, drawn, drawn, drawn);
+        "flexible:write=" + size, "flexible:read=2,write=" + size, "grid:rows=" + size,
+        drawn, drawn, drawn);
   }
 
   private static String any(Random random, String... choices) {
