@@ -63,16 +63,26 @@ class PublishedArtifactsTest {
   void aNodeRunsOnThisClassPathWithTheFlagsOfTheDocumentation() throws Exception {
     String[] flags = Files.readString(Examples.root().resolve("docs/embedding.md"))
         .replaceAll("(?s).*## Flags for the JVM.*?```text(.*?)```.*", "$1").strip().split("\\s+");
-    assertThat(counter("file", flags)).contains("Applied").doesNotContain("WARNING");
+    assertThat(counter(application, "file", flags)).contains("Applied").doesNotContain("WARNING");
+  }
+
+  /** The flavor for Android lacks classes that Guice needs for some bindings. */
+  @Test
+  void aNodeRunsWithTheGuavaThatGrpcBrings() throws Exception {
+    List<Path> jars = artifacts.classPath(
+        List.of("com.google.guava:guava-bom:32.1.3-android"), "com.google.guava:guava", "synod");
+    assertThat(joined(jars)).contains("-android.jar").doesNotContain("-jre.jar");
+    assertThat(counter(jars, "memory")).contains("Applied");
   }
 
   @Test
   void aMissingOptionalArtifactIsNamed() throws Exception {
-    assertThat(counter("rocksdb")).contains("add the dependency io.synod:synod-storage-rocksdb");
+    assertThat(counter(application, "rocksdb"))
+        .contains("add the dependency io.synod:synod-storage-rocksdb");
   }
 
   /** The output of the program in docs/embedding.md with one node. */
-  private static String counter(String storage, String... flags) throws Exception {
+  private static String counter(List<Path> jars, String storage, String... flags) throws Exception {
     Path configuration = Files.writeString(directory.resolve(storage + ".yaml"), """
         synod:
           node: n1
@@ -89,7 +99,7 @@ class PublishedArtifactsTest {
       }
     }
     return java(Stream.concat(Stream.of(flags), Stream.of("-cp",
-        joined(application) + ":" + program, Counter.class.getName(), configuration.toString()))
+        joined(jars) + ":" + program, Counter.class.getName(), configuration.toString()))
         .toArray(String[]::new));
   }
 

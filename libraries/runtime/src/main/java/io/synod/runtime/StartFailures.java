@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 /** Names the causes of a failed start that lie in the application around a node or host. */
 final class StartFailures {
   private static final List<Library> LIBRARIES = List.of(
-      new Library("com.google.common.", "base.Preconditions", "com.google.guava:guava 31.0.1"),
-      new Library("org.yaml.snakeyaml.", "Yaml", "org.yaml:snakeyaml 2.0"),
-      new Library("com.google.inject.", "Guice", "com.google.inject:guice 7.0.0"),
-      new Library("org.slf4j.", "Logger", "org.slf4j:slf4j-api 2.0"));
+      new Library("com.google.common.", "base.Preconditions", "com.google.guava:guava:33.8.0-jre"),
+      new Library("org.yaml.snakeyaml.", "Yaml", "org.yaml:snakeyaml:2.0"),
+      new Library("com.google.inject.", "Guice", "com.google.inject:guice:7.0.0"),
+      new Library("org.slf4j.", "Logger", "org.slf4j:slf4j-api:2.0.0"));
   /** Causes may form a cycle. */
   private static final int MAX_CAUSES = 20;
 
-  /** One of which the application's build may have chosen an older version. */
+  /** One of which the application's build may have chosen an older version, or another flavor. */
   private record Library(String prefix, String anyClass, String needed) {
     boolean isNamedBy(LinkageError error) {
       return String.valueOf(error.getMessage()).replace('/', '.').contains(prefix);
@@ -29,9 +29,13 @@ final class StartFailures {
     String advice(LinkageError error) {
       URL found = StartFailures.class.getClassLoader()
           .getResource((prefix + anyClass).replace('.', '/') + ".class");
-      return "Synod needs " + needed + " or later, but the class path has "
-          + (found == null ? "none" : found.getPath().replaceFirst("!/[^!]*$", ""))
-          + ". Declare a newer version in your application's build (" + error + ")";
+      String[] parts = needed.split(":", -1);
+      return "Synod does not work with the " + parts[0] + ":" + parts[1] + " of "
+          + (found == null ? "this class path" : found.getPath().replaceFirst("!/[^!]*$", ""))
+          + ". Declare the following version, or a later one. Maven: <dependency><groupId>"
+          + parts[0] + "</groupId><artifactId>" + parts[1] + "</artifactId><version>" + parts[2]
+          + "</version></dependency>. Gradle: implementation(\"" + needed + "\"). (" + error
+          + ")";
     }
   }
 
@@ -51,7 +55,7 @@ final class StartFailures {
           ? new StorageException("the start was given up, because its thread was interrupted."
               + " The store is not damaged: start again", e)
           : e;
-    } catch (RuntimeException | LinkageError e) {
+    } catch (RuntimeException | Error e) { // Guava's caches wrap one error in another
       Optional<String> advice = causes(e).filter(LinkageError.class::isInstance)
           .map(LinkageError.class::cast).flatMap(error -> LIBRARIES.stream()
               .filter(library -> library.isNamedBy(error)).map(library -> library.advice(error)))

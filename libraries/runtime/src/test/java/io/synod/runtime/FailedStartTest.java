@@ -52,6 +52,7 @@ class FailedStartTest extends OwnNodes {
     assertThatThrownBy(() -> StartFailures.explained(() -> {
       throw new ProvisionException("no plugin", new NoSuchMethodError(
           "'java.util.Map com.google.common.collect.ImmutableMap$Builder.buildOrThrow()'"));
-    })).hasMessageMatching("Synod needs com.google.guava:guava .* or later, .*/guava-.*\\.jar.*");
+    })).hasMessageMatching("Synod .* com.google.guava:guava of .*/guava-.*\\.jar.*")
+        .hasMessageContainingAll("<artifactId>guava</artifactId>", "-jre</version>", "Gradle");
   }
 }

@@ -1,6 +1,8 @@
 package io.synod.runtime.wiring;
 
 import com.google.inject.AbstractModule;
+import com.google.inject.Key;
+import com.google.inject.Provider;
 import com.google.inject.Provides;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
@@ -25,7 +27,9 @@ final class ProtocolModule extends AbstractModule {
     install(SlotModule.of(config, Slot.BROADCAST));
     install(SlotModule.of(config, Slot.QUORUM));
     install(SlotModule.of(config, Slot.RECONFIG));
-    bind(ReplicaFactory.class);
+    // To inject a Provider in a child injector, Guice needs a class that Guava for Android lacks.
+    Provider<LayerPlugins> layers = getProvider(Key.get(LayerPlugins.class, InUse.class));
+    bind(ReplicaFactory.class).toInstance(new ReplicaFactory(layers::get));
   }
 
   /** A later era may name other quorums than the configuration. */

@@ -1,7 +1,5 @@
 package io.synod.runtime.wiring;
 
-import com.google.inject.Inject;
-import com.google.inject.Provider;
 import io.synod.api.effect.Effects;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -13,17 +11,16 @@ import io.synod.node.LayerPlugins;
 import io.synod.node.NoEffects;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.wiring.SlotModule.InUse;
+import java.util.function.Supplier;
 
 /**
  * Creates the layers of one variant. Guice makes it once: a single node then calls it once, and a
  * host for each replica, without the milliseconds of another injector. Thread-safe.
  */
 public final class ReplicaFactory {
-  private final Provider<LayerPlugins> plugins;
+  private final Supplier<LayerPlugins> plugins;
 
-  @Inject
-  ReplicaFactory(@InUse Provider<LayerPlugins> plugins) {
+  ReplicaFactory(Supplier<LayerPlugins> plugins) {
     this.plugins = plugins;
   }
 
