@@ -1,6 +1,7 @@
 package io.synod.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Guice;
@@ -87,6 +88,27 @@ class HostBindingsTest {
     useEachVariant();
     assertThat(built).hasSize(1);
     assertThat(built.get(0).names).containsExactly("omega", "omega", "unstable-processes", "omega");
+  }
+
+  @Test
+  void aHostWhosePlacementReplicaHasFailedNamesTheCauseAndNoRepair() throws Exception {
+    builder.bindings(new AbstractModule() {
+      @Provides
+      Plugins.Election broken(@Named(Plugins.CONFIGURED) Plugins.Election configured) {
+        return new ForwardingPlugin.Election(configured) {
+          @Override
+          public WeakLeaderElection create(
+              NodeContext context, Function<Configuration, LeaderSupport> support) {
+            throw new NoClassDefFoundError("org/example/Missing");
+          }
+        };
+      }
+    });
+    try (Host host = builder.start()) {
+      await().untilAsserted(() -> assertThat(host.overview().toCompletableFuture().get().toString())
+          .contains("placement service at h1 has stopped", "org/example/Missing")
+          .doesNotContain("host-repair.md"));
+    }
   }
 
   @Test

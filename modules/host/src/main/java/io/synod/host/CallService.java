@@ -157,8 +157,8 @@ final class CallService {
     if (!taken && call.kind() == HostMessage.Call.Kind.LOCAL_QUERY) {
       network.accept(from, answer(call.number(), Directory.changesIn(entries, call.bytes())));
     } else if (!taken) {
-      network.accept(from, unknown(call.number(), "the placement service does not run at "
-          + context.self()));
+      network.accept(from, unknown(call.number(), replicas.masterFailure()
+          .orElseGet(() -> "the placement service does not run at " + context.self())));
     }
   }
 

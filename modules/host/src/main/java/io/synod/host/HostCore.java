@@ -69,7 +69,8 @@ public final class HostCore {
     bootstrap = new Bootstrap(context, records, peers);
     names = new HostNames(context, records.entries());
     calls = new Calls(context, peers, records.entries(), this::send);
-    registration = new Registration(context, records, calls, this::onRegistered);
+    registration =
+        new Registration(context, records, calls, this::onRegistered, this::masterFailure);
     level = new ClusterLevel(context, records.entries(), calls, registration);
     replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart,
         () -> master.apply(new Directory(this::onMasterVersion)));
@@ -110,6 +111,10 @@ public final class HostCore {
     names.start();
     registration.start();
     tick();
+  }
+
+  private Optional<String> masterFailure() {
+    return replicas.masterFailure();
   }
 
   private boolean mayStart(GroupEntry group) {

@@ -95,10 +95,10 @@ final class Readiness {
           + " and vote; 'synod groups list' shows them. If one has stopped, restart the host, or"
           + " replace it with 'synod groups move'. The first is " + awaited.iterator().next());
     }
-    return servesAny ? Optional.empty() : Optional.of(self + " reaches no quorum of the placement"
-        + " service, nor of any of its groups. Start the hosts that 'synod hosts list' shows as"
-        + " down, or check the network. If their disks are lost, see 'Lost placement service' in"
-        + " docs/host-repair.md");
+    return servesAny ? Optional.empty() : replicas.masterFailure().or(() -> Optional.of(self
+        + " reaches no quorum of the placement service, nor of any of its groups. Start the hosts"
+        + " that 'synod hosts list' shows as down, or check the network. If their disks are lost,"
+        + " see 'Lost placement service' in docs/host-repair.md"));
   }
 
   private Optional<String> warning(List<String> troubled) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Tells the master of each start of this host, and of its later marks. Replicas of Vertical Paxos
@@ -24,13 +25,17 @@ final class Registration {
   private final HostRecords records;
   private final Calls calls;
   private final Runnable onConfirmed;
+  private final Supplier<Optional<String>> ownFailure;
   private final Set<Runnable> waiting = new LinkedHashSet<>();
   /** A version of the directory that has this start. */
   private OptionalLong confirmed = OptionalLong.empty();
   private String lastFailure = "the placement service has not answered yet";
   private boolean hasVoted;
 
-  Registration(HostContext context, HostRecords records, Calls calls, Runnable onConfirmed) {
+  /** {@code ownFailure} says why the master's replica at this host has stopped, if it has. */
+  Registration(HostContext context, HostRecords records, Calls calls, Runnable onConfirmed,
+      Supplier<Optional<String>> ownFailure) {
+    this.ownFailure = ownFailure;
     this.context = context;
     this.records = records;
     this.calls = calls;
@@ -124,11 +129,12 @@ final class Registration {
 
   Optional<String> problem() {
     if (!isCurrent()) {
-      return Optional.of(context.self() + " has not joined the placement service since its start,"
+      return ownFailure.get().or(() -> Optional.of(context.self()
+          + " has not joined the placement service since its start,"
           + " because no quorum of that service answers (last try: " + lastFailure + ")."
           + " Start most of its hosts with their own directories; a new cluster"
           + " needs all of " + context.founders().keySet() + ". If those directories are lost or"
-          + " were emptied, see 'Lost placement service' in docs/host-repair.md");
+          + " were emptied, see 'Lost placement service' in docs/host-repair.md"));
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()

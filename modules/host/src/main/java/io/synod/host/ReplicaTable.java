@@ -174,6 +174,16 @@ final class ReplicaTable {
     return byGroup.getOrDefault(group, List.of());
   }
 
+  /** Present if the master's replica here has stopped. Other hosts are then not to blame. */
+  Optional<String> masterFailure() {
+    List<ReplicaReport> reports =
+        of(GroupEntry.MASTER.name()).stream().map(LocalReplica::lastReport).toList();
+    return reports.stream().findFirst()
+        .filter(any -> reports.stream().allMatch(its -> its.state() == ReplicaReport.State.STOPPED))
+        .map(stopped -> "the replica of the placement service at " + context.self()
+            + " has stopped: " + stopped.text() + ". Remove the cause, and restart this host");
+  }
+
   Optional<LocalReplica> numbered(long number) {
     return Optional.ofNullable(byNumber.get(number));
   }
