@@ -34,8 +34,8 @@ public interface TransportKeys {
   boolean isNode(SSLSession session, NodeId node);
 
   /**
-   * False with {@code synod.security = mixed}. The transport should then also accept and open
-   * connections without TLS, so that a running cluster can change to it.
+   * False with {@code synod.security = mixed}. The transport must then also accept and open
+   * connections without TLS, or a running cluster cannot change to or from TLS.
    */
   boolean required();
 }

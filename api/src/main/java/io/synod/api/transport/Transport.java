@@ -12,6 +12,9 @@ import java.util.Optional;
  * limited; when it is full, messages are dropped. The layers above send again what is lost. All
  * methods except {@code start}, {@code listening} and {@code close} are called on the loop only.
  *
+ * <p>To write a transport, extend {@code io.synod.transport.framed.FramedTransportPlugin}, which
+ * implements this interface over any kind of connection.
+ *
  * <p>The contract suites for transports check the following rules; a failure quotes its rule. To
  * log means to call {@link io.synod.api.plugin.Plugins.Log}. An address in a text is written as by
  * {@link PeerAddress#toString}. What must happen must do so within 20 seconds.
@@ -29,6 +32,8 @@ import java.util.Optional;
  *   <li>With default settings a message of 8 MiB arrives whole.
  *   <li>A small message stays in the queue until {@code flush} is called.
  *   <li>A second {@code flush} sends no message again.
+ *   <li>A message of {@code sendAhead} arrives once, like any other.
+ *   <li>If {@code prepare} returns a task, its messages arrive only after that has run.
  *   <li>A message to an unknown node or to the node itself is dropped without an exception, even if
  *       the node is among its own peers.
  *   <li>The queue for a peer that cannot be reached is limited by a setting. When the peer appears,
@@ -78,6 +83,7 @@ import java.util.Optional;
  *   <li>A client connects to the node's address. Its messages go to the {@code ClientReceiver} and
  *       not to the {@code PeerReceiver}, and answers return on the link.
  *   <li>Requests and answers of one connection arrive whole, once and in order, without a flush.
+ *   <li>{@code sendAll} sends the messages that its list has during the call, in order.
  *   <li>Several threads may send on one link at once, and the messages of each stay in order.
  *   <li>Each {@code connect} makes a connection of its own, which gets only its own answers.
  *   <li>For a client of another cluster, {@code connect} fails with a {@code TransportException}
@@ -100,7 +106,8 @@ import java.util.Optional;
  * <h2>Authentication</h2>
  *
  * <p>These rules apply if the plugin declares TLS as its {@code authentication()}, and gets {@link
- * io.synod.api.plugin.TransportKeys} that are required. The node itself enforces the roles.
+ * io.synod.api.plugin.TransportKeys}. The node itself enforces the roles. The last two are for keys
+ * that are not required, and the others for keys that are.
  *
  * <ul>
  *   <li>With keys, nodes exchange messages if each has its own certificate.
@@ -110,6 +117,10 @@ import java.util.Optional;
  *       line.
  *   <li>At the node, {@code tlsSession} of a link has the certificate of its client.
  *   <li>Unless both client and node have a trusted certificate, {@code connect} fails.
+ *   <li>With {@code synod.security = mixed}, a node exchanges messages with peers that have no
+ *       keys, with mixed ones, and with those that require TLS.
+ *   <li>With {@code synod.security = mixed}, a node serves clients with and without keys, and
+ *       {@code tlsSession} has the certificate of the first.
  * </ul>
  */
 public interface Transport extends AutoCloseable {

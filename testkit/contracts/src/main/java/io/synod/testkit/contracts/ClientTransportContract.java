@@ -23,6 +23,7 @@ import io.synod.security.Role;
 import io.synod.testkit.contracts.TransportNode.ClientEvent;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -166,6 +167,22 @@ public abstract class ClientTransportContract extends PluginContract {
     }
   }
 
+  @Test
+  @Expects("With synod.security = mixed, a node serves clients with and without keys, and"
+      + " tlsSession has the certificate of the first.")
+  void aMixedNodeServesClientsWithAndWithoutKeys(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = keyed(keys);
+    try (TransportNode n2 = tls.start("n2", tls.mixed("n2"));
+        ClientTransport before = tls.client("c", KryoCodec::new, tls.withoutKeys());
+        ClientTransport after = tls.client("c", KryoCodec::new, tls.of(USER))) {
+      linkTo(n2, before).send(new OpenSession(5));
+      assertThat(n2.nextClientEvent().link().tlsSession()).isEmpty();
+      linkTo(n2, after).send(new OpenSession(5));
+      assertThat(n2.nextClientEvent().link().tlsSession().map(Identity::ofPeer))
+          .contains(List.of(USER));
+    }
+  }
+
   private KeyedTransports keyed(Path keys) throws GeneralSecurityException {
     return new KeyedTransports(
         tested(), settings(), keys, Authentication.TLS, Authentication.TLS_FOR_CLIENTS);
@@ -203,6 +220,23 @@ public abstract class ClientTransportContract extends PluginContract {
     }
     for (int i = 0; i < MANY; i++) {
       assertThat(((Result) listener.next()).sequence()).isEqualTo(i);
+    }
+  }
+
+  @Test
+  @Expects("sendAll sends the messages that its list has during the call, in order.")
+  void theCallerOfSendAllMayUseItsListAgain() throws Exception {
+    Listener listener = new Listener();
+    connect(listener).send(new OpenSession(1));
+    ClientLink answers = node.nextClientEvent().link();
+    List<ClientMessage> list = new ArrayList<>();
+    for (int i = 0; i < MANY; i += 2) {
+      list.addAll(List.of(new SessionOpened(i, 1), new SessionOpened(i + 1, 1)));
+      answers.sendAll(list);
+      list.clear();
+    }
+    for (int i = 0; i < MANY; i++) {
+      assertThat(listener.next()).isEqualTo(new SessionOpened(i, 1));
     }
   }
 

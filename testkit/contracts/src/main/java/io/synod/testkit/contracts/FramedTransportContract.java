@@ -7,11 +7,18 @@ import org.junit.jupiter.api.Test;
 
 /** Additional properties of transports that send messages in frames of a limited size. */
 public abstract class FramedTransportContract extends TransportContract {
-  /** Settings under which messages of more than {@code bytes} are too large. */
-  protected abstract Settings maxFrame(int bytes);
+  /**
+   * Settings under which messages of more than {@code bytes} are too large. Override it unless the
+   * plugin has the key {@code synod.transport.max-frame}.
+   */
+  protected Settings maxFrame(int bytes) {
+    return settingsWith("synod.transport.max-frame", bytes, "maxFrame");
+  }
 
   /** Which of the two logs a message that only the receiver finds too large. */
-  protected abstract TransportNode reportsTooLarge(TransportNode sender, TransportNode receiver);
+  protected TransportNode reportsTooLarge(TransportNode sender, TransportNode receiver) {
+    return sender;
+  }
 
   @Test
   @Expects("If messages have a size limit, the sender drops a larger one and logs the id of the"

@@ -44,10 +44,19 @@ final class KeyedTransports extends ForwardingPlugin.TransportPlugin {
     return given.with(SecuritySettings.KEYS, trusted.issue(directory, owner, trusted).toString());
   }
 
+  /** With keys that are not required. */
+  Settings mixed(String node) throws GeneralSecurityException, IOException {
+    return of(Identity.node(node)).with(SecuritySettings.SECURITY, "mixed");
+  }
+
+  Settings withoutKeys() {
+    return given.with(SecuritySettings.KEYS, "");
+  }
+
   /** No certificate, and one of another authority, by their descriptions. */
   Map<String, Settings> untrusted(Identity owner) throws GeneralSecurityException, IOException {
     Path foreign = new ContractAuthority("foreign").issue(directory, owner, trusted);
-    return new TreeMap<>(Map.of("no certificate", given.with(SecuritySettings.KEYS, ""),
+    return new TreeMap<>(Map.of("no certificate", withoutKeys(),
         "a certificate of another authority", given.with(SecuritySettings.KEYS, "" + foreign)));
   }
 

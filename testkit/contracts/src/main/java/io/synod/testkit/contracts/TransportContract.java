@@ -11,6 +11,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Authentication;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,8 +56,20 @@ public abstract class TransportContract extends PluginContract {
     return Settings.DEFAULTS;
   }
 
-  /** Settings under which a peer's queue holds less than {@code messages} of that size. */
-  protected abstract Settings smallQueue(int messages, int bytes);
+  /**
+   * Settings under which a peer's queue holds less than {@code messages} of that size. Override it
+   * unless the plugin has the key {@code synod.transport.peer-queue}.
+   */
+  protected Settings smallQueue(int messages, int bytes) {
+    return settingsWith("synod.transport.peer-queue", (long) messages * bytes, "smallQueue");
+  }
+
+  @SuppressWarnings("unchecked") // Sizes are of the type Long.
+  final Settings settingsWith(String key, long bytes, String method) {
+    return settings().with((Setting<Long>) tested().settings().stream()
+        .filter(setting -> setting.key().equals(key)).findFirst().orElseThrow(() ->
+            new AssertionError("the plugin has no key " + key + ": override " + method)), bytes);
+  }
 
   /** Starts a node of cluster {@code c}, closed after the test. */
   protected final TransportNode node(String name) throws TransportException {
@@ -149,6 +163,24 @@ public abstract class TransportContract extends PluginContract {
   }
 
   @Test
+  @Expects("With synod.security = mixed, a node exchanges messages with peers that have no keys,"
+      + " with mixed ones, and with those that require TLS.")
+  void aMixedNodeTalksToPeersAtEachStepOfTheSwapToTls(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = new KeyedTransports(tested(), settings(), keys, Authentication.TLS);
+    try (TransportNode mixed = tls.start("n3", tls.mixed("n3"));
+        TransportNode before = tls.start("n4", tls.withoutKeys());
+        TransportNode alike = tls.start("n5", tls.mixed("n5"));
+        TransportNode after = tls.start("n6")) {
+      for (TransportNode peer : List.of(before, alike, after)) {
+        mixed.knows(peer);
+        peer.knows(mixed);
+        mixed.reaches(peer, 1);
+        peer.reaches(mixed, 2);
+      }
+    }
+  }
+
+  @Test
   @Expects("While a connection lasts and its queue has room, each message arrives once and in"
       + " order. With default settings there is room for 5,000 messages of together 5 MB.")
   void keepsTheOrderOfAConnection() throws Exception {
@@ -212,6 +244,30 @@ public abstract class TransportContract extends PluginContract {
     n1.send(n2.id(), new ReadIndex(6));
     assertThat(number(n2.next())).as("the number of the next message").isEqualTo(5);
     assertThat(number(n2.next())).as("the number of the next message").isEqualTo(6);
+  }
+
+  @Test
+  @Expects("A message of sendAhead arrives once, like any other.")
+  void aMessageThatIsSentAheadArrivesOnce() throws Exception {
+    n1.reaches(n2, 1);
+    n2.reaches(n1, 2);
+    n1.sendAhead(n2.id(), new ReadIndex(5));
+    assertThat(n2.next()).isEqualTo(new Received(n1.id(), new ReadIndex(5)));
+    n1.send(n2.id(), new ReadIndex(6));
+    assertThat(number(n2.next())).as("the number of the next message").isEqualTo(6);
+  }
+
+  @Test
+  @Expects("If prepare returns a task, its messages arrive only after that has run.")
+  void preparedMessagesWaitForTheirTask() throws Exception {
+    n1.reaches(n2, 1);
+    Optional<Runnable> task = n1.prepare(n2.id(), new ReadIndex(5));
+    n1.send(n2.id(), new ReadIndex(6));
+    assertThat(number(n2.next())).as("the number of the next message").isEqualTo(6);
+    if (task.isPresent()) {
+      task.get().run();
+      assertThat(number(n2.next())).as("the number of the next message").isEqualTo(5);
+    }
   }
 
   @Test

@@ -166,6 +166,13 @@ public final class TransportNode implements AutoCloseable {
     flush();
   }
 
+  Optional<Runnable> prepare(NodeId to, Message message) {
+    AtomicReference<Optional<Runnable>> task = new AtomicReference<>();
+    flush();
+    busyWith(() -> task.set(transport.prepare(List.of(to), List.of(message))));
+    return task.get();
+  }
+
   /** The peers for which the transport has reported parts of a message. */
   public Set<NodeId> arriving() {
     return Set.copyOf(arriving);
