@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -35,14 +34,6 @@ final class AddressResolver implements AutoCloseable {
     List<InetSocketAddress> addressesOf(PeerAddress address) throws UnknownHostException;
   }
 
-  /**
-   * One attempt to reach an address.
-   *
-   * @param number counts the attempts of that address, from 0
-   * @param caller from where that process has called, which may be newer than its name's address
-   */
-  record Attempt(int number, Optional<InetAddress> caller) {}
-
   AddressResolver(String threadName) {
     this(threadName, address -> Stream.of(InetAddress.getAllByName(address.host()))
         .map(each -> new InetSocketAddress(each, address.port())).toList());
@@ -62,7 +53,7 @@ final class AddressResolver implements AutoCloseable {
    * different ones, because an address may be silent or lead to another program.
    */
   void resolve(
-      PeerAddress address, Attempt attempt, EventExecutor loop,
+      PeerAddress address, Network.Attempt attempt, EventExecutor loop,
       BiConsumer<List<InetSocketAddress>, Throwable> then) {
     if (NetUtil.createByteArrayFromIpAddressString(address.host()) != null) {
       InetSocketAddress literal = new InetSocketAddress(address.host(), address.port());

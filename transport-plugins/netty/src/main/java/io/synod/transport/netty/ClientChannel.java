@@ -1,7 +1,6 @@
 package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.MessageCodec;
@@ -72,8 +71,7 @@ final class ClientChannel implements ClientLink, Runnable {
       Channel channel, MessageCodec codec, NettyLimits limits, int theirMaxFrame,
       RateLimitedLog log, Consumer<ClientMessage> refused) {
     this.channel = channel;
-    this.session = Optional.ofNullable(channel.pipeline().get(SslHandler.class))
-        .map(tls -> tls.engine().getSession());
+    this.session = Network.sessionOf(channel);
     this.codec = codec;
     this.limits = limits;
     this.maxFrame = Math.min(limits.maxFrame(), theirMaxFrame);

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** The threads of one transport, its open channels, and one codec for each thread. */
-final class EventLoops implements AutoCloseable {
+public final class EventLoops implements AutoCloseable {
   private static final int LEAVING_SECONDS = 10;
 
   private final EventLoopGroup group;
@@ -49,7 +49,8 @@ final class EventLoops implements AutoCloseable {
     return group;
   }
 
-  EventLoop any() {
+  /** One of the event loops, in turn. */
+  public EventLoop any() {
     return group.next();
   }
 

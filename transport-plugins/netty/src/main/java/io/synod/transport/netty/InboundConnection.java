@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.KnownError;
 import io.synod.api.model.ClusterId;
@@ -145,8 +144,8 @@ final class InboundConnection extends FrameReader {
   }
 
   private void greet(ChannelHandlerContext ctx, Handshake.Hello hello) {
-    Optional<ClientCertificate> caller = Optional.ofNullable(ctx.pipeline().get(SslHandler.class))
-        .map(tls -> ClientCertificate.ofPeer(tls.engine().getSession()));
+    Optional<ClientCertificate> caller =
+        Network.sessionOf(ctx.channel()).map(ClientCertificate::ofPeer);
     Handshake.Answer answer = inboundConnections.answer(hello, caller);
     if (!answer.refusal().isEmpty()) {
       refuse(ctx, caller(hello, answer), answer.refusal(), answer.frame());

@@ -20,9 +20,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
- * The client side of the transport {@code netty}. One thread serves all its connections, calls the
- * listeners and completes the futures. {@link #close} waits for that thread, unless that thread
- * calls it.
+ * The client side of a transport over a {@link Network}. One thread serves all its connections,
+ * calls the listeners and completes the futures. {@link #close} waits for that thread, unless that
+ * thread calls it.
  */
 final class NettyClientTransport implements ClientTransport {
   private static final String THREAD = "synod-net-client";
@@ -31,27 +31,27 @@ final class NettyClientTransport implements ClientTransport {
   private final RateLimitedLog log =
       new RateLimitedLog(SafeLog.of(NettyClientTransport.class)::warn);
   private final EventLoops loops;
-  private final AddressResolver resolver;
+  private final Network network;
   private final NettyConnector connector;
   /** Counted for each name, so that all its addresses get their turn. */
   private final Map<PeerAddress, Integer> attempts = new ConcurrentHashMap<>();
-
-  NettyClientTransport(String cluster, Supplier<MessageCodec> codecs, Settings settings) {
-    this(cluster, codecs, settings, new AddressResolver(THREAD + "-names"));
-  }
+  private final Map<CompletableFuture<ClientLink>, PeerAddress> connecting =
+      new ConcurrentHashMap<>();
 
   NettyClientTransport(
-      String cluster, Supplier<MessageCodec> codecs, Settings settings, AddressResolver resolver) {
+      String cluster, Supplier<MessageCodec> codecs, Settings settings, Network.Factory networks) {
     this.cluster = cluster;
     this.loops = new EventLoops(THREAD, 1, codecs);
-    this.resolver = resolver;
-    this.connector = new NettyConnector(loops, resolver, NettyLimits.of(settings),
-        OfferedKeys.forNetty(settings, Optional.empty()).map(OfferedKeys::keys));
+    this.network = networks.open(THREAD, why -> { }); // it does not listen
+    this.connector = new NettyConnector(
+        loops, network, NettyLimits.of(settings), OfferedKeys.forNetty(settings, Optional.empty()));
   }
 
   @Override
   public CompletionStage<ClientLink> connect(PeerAddress node, Listener listener) {
     CompletableFuture<ClientLink> made = new CompletableFuture<>();
+    connecting.put(made, node);
+    made.whenComplete((link, failure) -> connecting.remove(made));
     EventLoop loop = loops.any();
     ClientConnection call = new ClientConnection(node, listener, connector, log, made);
     Handshake.Hello hello = new Handshake.Hello(
@@ -59,18 +59,24 @@ final class NettyClientTransport implements ClientTransport {
         cluster, "");
     try {
       int attempt = attempts.merge(node, 1, Integer::sum) - 1;
-      connector.dial(node, new AddressResolver.Attempt(attempt, Optional.empty()), loop,
+      connector.dial(node, new Network.Attempt(attempt, Optional.empty()), loop,
           () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
     } catch (RejectedExecutionException e) {
-      made.completeExceptionally(new TransportException(
-          "cannot connect to " + node + ": this client is closed", new ConnectException()));
+      failAsClosed(made, node);
     }
     return made;
   }
 
+  private static void failAsClosed(CompletableFuture<ClientLink> made, PeerAddress node) {
+    made.completeExceptionally(new TransportException(
+        "cannot connect to " + node + ": this client is closed", new ConnectException()));
+  }
+
   @Override
   public void close() {
-    resolver.close();
-    loops.close();
+    try (network) {
+      loops.close();
+    }
+    connecting.forEach(NettyClientTransport::failAsClosed);
   }
 }

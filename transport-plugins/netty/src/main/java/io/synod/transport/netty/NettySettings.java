@@ -31,10 +31,12 @@ public final class NettySettings {
       "synod.transport.client-queue", 64L * MB, 4L * KB, GB,
       "bytes that may wait for one client that does not read them; above it the client is"
           + " disconnected");
-  static final Setting<Duration> CONNECT_TIMEOUT = Setting.duration(
+  /** For a connection of the network. */
+  public static final Setting<Duration> CONNECT_TIMEOUT = Setting.duration(
       "synod.transport.connect-timeout", Duration.ofSeconds(2), Duration.ofMillis(10),
       Duration.ofMinutes(5), "time in which a connection must be established");
-  static final Setting<Duration> HANDSHAKE_TIMEOUT = Setting.duration(
+  /** For TLS and Synod's own handshake together. */
+  public static final Setting<Duration> HANDSHAKE_TIMEOUT = Setting.duration(
       "synod.transport.handshake-timeout", Duration.ofSeconds(5), Duration.ofMillis(10),
       Duration.ofMinutes(5), "time in which a new connection must identify itself");
   static final Setting<Duration> RECONNECT_MIN = Setting.duration(

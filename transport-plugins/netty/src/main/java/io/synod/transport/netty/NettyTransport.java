@@ -1,12 +1,7 @@
 package io.synod.transport.netty;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.synod.api.message.Message;
@@ -14,6 +9,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.TransportKeys;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.NameClash;
@@ -26,9 +22,10 @@ import io.synod.codec.handshake.Admission;
 import io.synod.codec.handshake.NameHolders;
 import io.synod.security.Keys;
 import io.synod.security.OfferedKeys;
+import io.synod.security.PlainText;
 import io.synod.security.TlsMode;
-import io.synod.transport.pipeline.AcceptPace;
 import io.synod.transport.pipeline.TlsPort;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -44,18 +41,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The node side of the transport {@code netty}. The node's loop encodes and queues messages. One
+ * The node side of a transport over a {@link Network}. The node's loop encodes and queues messages. One
  * task per turn passes all queues to the event loop that owns the outbound connections. After
  * {@link #poller}, that event loop runs on the node's loop, and also gets the inbound connections
  * of peers after their handshake. Clients always stay on the threads of the transport.
  * {@link #close} must not be called on those threads; calls after it do nothing.
  */
 final class NettyTransport implements Transport {
-  private static final int BACKLOG = 1024;
-  /** A busy connection reads a whole batch at once, which saves system calls and copies. */
-  private static final int READ_BYTES = 256 << 10;
-  private static final int READS = 4;
-
   private final Plugins.LocalEndpoint endpoint;
   private final Supplier<ClusterId> cluster;
   private final NameHolders names;
@@ -64,7 +56,7 @@ final class NettyTransport implements Transport {
   private final InboundConnections.Policy policy;
   private final RateLimitedLog log;
   private final EventLoops loops;
-  private final AddressResolver resolver;
+  private final Network network;
   private final NettyConnector connector;
   private final int threads;
   private final BatchEncoder encoder;
@@ -78,7 +70,7 @@ final class NettyTransport implements Transport {
 
   NettyTransport(
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
-      Plugins.Log log, Optional<String> peerTransport) {
+      Plugins.Log log, Optional<String> peerTransport, Network.Factory networks) {
     this.policy = new InboundConnections.Policy(TlsMode.of(settings), peerTransport,
         OfferedKeys.forNetty(settings, Optional.of(endpoint.self())));
     this.endpoint = endpoint;
@@ -88,8 +80,9 @@ final class NettyTransport implements Transport {
     this.threads = settings.get(NettySettings.THREADS);
     String name = "synod-net-" + endpoint.self();
     this.loops = new EventLoops(name, threads, codecs);
-    this.resolver = new AddressResolver(name + "-names");
-    this.connector = new NettyConnector(loops, resolver, limits, keys);
+    this.network = networks.open(name, why ->
+        this.log.warn("network", why, "refuses a connection: " + PlainText.line(why)));
+    this.connector = new NettyConnector(loops, network, limits, policy.keys());
     this.outbound = loops.any();
     MessageCodec codec = codecs.get();
     this.cluster = codec::cluster;
@@ -103,7 +96,7 @@ final class NettyTransport implements Transport {
 
   @Override
   public Optional<Poller> poller() {
-    if (threads > 1 || !Sockets.waitsPrecisely()) {
+    if (threads > 1 || !network.canBePolled()) {
       return Optional.empty();
     }
     PolledEventLoop polled = loops.addPolled();
@@ -116,36 +109,23 @@ final class NettyTransport implements Transport {
     InboundConnections opening = new InboundConnections(endpoint, limits, peers, clients, log,
         known, policy, new Admission(endpoint, cluster, names));
     Optional<TlsPort> tls = keys.map(own -> new TlsPort(own, Keys::server, true));
-    ServerBootstrap bootstrap = new ServerBootstrap().group(loops.group())
-        .channel(Sockets.listening())
-        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-        .option(ChannelOption.SO_REUSEADDR, true)
-        .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(
-            AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
-            AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL, READ_BYTES).maxMessagesPerRead(READS))
-        .handler(new AcceptPace())
-        .childHandler(new ChannelInitializer<Channel>() {
-          @Override
-          protected void initChannel(Channel channel) {
-            loops.opened(channel);
-            // The policy refuses a caller without TLS after its handshake, and tells it why.
-            tls.ifPresent(port -> port.secure(channel, () -> opening.lobby().serves(channel)));
-            channel.pipeline().addLast(new InboundConnection(opening, loops));
-          }
-        });
     PeerAddress wanted = endpoint.listen();
-    ChannelFuture bound = bootstrap.bind(wanted.host(), wanted.port()).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
+    // Few networks take connections with and without TLS at one port, as the mixed mode must.
+    Optional<TransportKeys> required = policy.keys().filter(OfferedKeys::required).map(own -> own);
+    try {
+      int bound = network.listen(wanted, required, loops, channel -> {
+        loops.opened(channel);
+        // The policy refuses a caller without TLS after its handshake, and tells it why.
+        tls.ifPresent(port -> port.secure(channel, () -> opening.lobby().serves(channel)));
+        channel.pipeline().addLast(new InboundConnection(opening, loops));
+      });
+      listening = new PeerAddress(wanted.host(), bound);
+    } catch (IOException e) {
       close();
       throw new TransportException("node " + endpoint.self() + " cannot listen at " + wanted + ": "
-          + NettyConnector.why(bound.cause()) + "; give it a free address of this machine",
-          bound.cause());
+          + NettyConnector.why(e) + "; give it a free address of this machine", e);
     }
-    loops.opened(bound.channel());
     keys.ifPresent(Keys::follow);
-    listening = new PeerAddress(
-        wanted.host(), ((InetSocketAddress) bound.channel().localAddress()).getPort());
     inboundConnections = opening;
     // The peers may have been set while the port was being bound.
     opening.known(known);
@@ -210,8 +190,8 @@ final class NettyTransport implements Transport {
     @Override
     public Optional<InetAddress> callerAddress(NodeId peer) {
       return Optional.ofNullable(inboundConnections).flatMap(all -> all.channelOf(peer))
-          .map(channel -> (InetSocketAddress) channel.remoteAddress())
-          .map(InetSocketAddress::getAddress);
+          .map(channel -> channel.remoteAddress() instanceof InetSocketAddress socket
+              ? socket.getAddress() : null);
     }
 
     /** While the peer's own connection is open, only one direction is broken. */
@@ -330,7 +310,8 @@ final class NettyTransport implements Transport {
   public void close() {
     closed = true;
     policy.keys().ifPresent(OfferedKeys::close);
-    resolver.close();
-    loops.close();
+    try (network) {
+      loops.close();
+    }
   }
 }

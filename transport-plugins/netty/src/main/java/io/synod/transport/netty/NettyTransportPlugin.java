@@ -64,7 +64,7 @@ public final class NettyTransportPlugin implements Plugins.TransportPlugin {
   public Transport node(
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log) {
-    return new NettyTransport(endpoint, codecs, settings, log, Optional.empty());
+    return NetworkTransports.node(endpoint, codecs, settings, log, TcpNetwork.with(settings));
   }
 
   /**
@@ -74,12 +74,13 @@ public final class NettyTransportPlugin implements Plugins.TransportPlugin {
   public Transport clientPort(
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log, String peerTransport) {
-    return new NettyTransport(endpoint, codecs, settings, log, Optional.of(peerTransport));
+    return new NettyTransport(
+        endpoint, codecs, settings, log, Optional.of(peerTransport), TcpNetwork.with(settings));
   }
 
   @Override
   public ClientTransport client(
       String cluster, Supplier<MessageCodec> codecs, Settings settings) {
-    return new NettyClientTransport(cluster, codecs, settings);
+    return NetworkTransports.client(cluster, codecs, settings, TcpNetwork.with(settings));
   }
 }

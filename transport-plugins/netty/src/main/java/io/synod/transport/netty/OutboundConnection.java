@@ -2,7 +2,6 @@ package io.synod.transport.netty;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.ssl.SslHandler;
 import io.synod.codec.handshake.Handshake;
 import io.synod.security.Identity;
 import java.nio.ByteBuffer;
@@ -83,9 +82,8 @@ final class OutboundConnection extends FrameReader {
   }
 
   private static boolean isCertified(ChannelHandlerContext ctx, String id) {
-    SslHandler tls = ctx.pipeline().get(SslHandler.class);
-    return tls == null
-        || Identity.ofPeer(tls.engine().getSession()).contains(Identity.node(id));
+    return Network.sessionOf(ctx.channel())
+        .map(session -> Identity.ofPeer(session).contains(Identity.node(id))).orElse(true);
   }
 
   @Override

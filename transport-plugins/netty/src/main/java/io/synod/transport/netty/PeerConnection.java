@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLException;
 
 /**
  * The connection that this node opens to one peer. It is created when first needed and then kept.
@@ -215,7 +216,7 @@ final class PeerConnection {
     // Behind a gateway the caller's address leads nowhere, so the name gets the first try.
     Optional<InetAddress> caller =
         number == afterWelcome ? Optional.empty() : listener.callerAddress(peer);
-    through.dial(address, new AddressResolver.Attempt(number, caller), loop,
+    through.dial(address, new Network.Attempt(number, caller), loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
 
@@ -285,12 +286,15 @@ final class PeerConnection {
     }
 
     void connected(Channel made, Throwable failure) {
-      if (failure != null) {
+      if (failure instanceof SSLException) { // of a network that has its own TLS
+        report(NettyConnector.why(failure));
+        pause();
+      } else if (failure != null) {
         mismatch = Optional.empty();
         nameClash = Optional.empty();
         unreachable(called, failure);
         pause();
-        if (welcomedAt.isPresent() && called.equals(address) && NettyConnector.isRefusal(failure)) {
+        if (welcomedAt.isPresent() && called.equals(address) && Network.isRefusal(failure)) {
           listener.refused(peer);
         }
       } else if (state == State.CLOSED || !called.equals(address)) {

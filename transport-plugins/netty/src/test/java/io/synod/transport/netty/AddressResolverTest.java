@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.synod.api.transport.PeerAddress;
-import io.synod.transport.netty.AddressResolver.Attempt;
+import io.synod.transport.netty.Network.Attempt;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

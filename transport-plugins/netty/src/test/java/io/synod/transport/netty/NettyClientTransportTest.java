@@ -140,7 +140,8 @@ class NettyClientTransportTest extends ClientTransportContract {
     List<InetSocketAddress> both = Stream.of(firstPort, node().address().port())
         .map(port -> new InetSocketAddress(FreePorts.HOST, port)).toList();
     return new NettyClientTransport(
-        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", name -> both));
+        "c", KryoCodec::new, Settings.DEFAULTS, (threads, warnings) ->
+            new TcpNetwork(new AddressResolver("names", name -> both), Settings.DEFAULTS));
   }
 
   @Test
