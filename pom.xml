@@ -93,7 +93,8 @@
     <module>examples/spring-boot</module>
     <module>examples/wallet</module>
     <module>examples/testing</module>
-    <!-- A project of its own, without this parent, as somebody else would have it. -->
+    <!-- Projects of their own, without this parent, as somebody else would have them. -->
+    <module>examples/grpc-transport</module>
     <module>examples/third-party</module>
     <module>integration-tests</module>
     <module>integration-tests/simulations</module>

@@ -14,6 +14,7 @@ import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.ClusterShape;
 import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.ExamplePlugins;
+import io.synod.integration.harness.GrpcExample;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
@@ -31,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -38,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -64,6 +67,9 @@ class SwapsTest {
   private JavaLoad java;
   /** What the operator has changed in the files of all nodes. */
   private final Map<String, String> keys = new TreeMap<>();
+  /** Where each node listens with its second transport, if it does. */
+  private final Map<NodeId, String> secondAddresses = new TreeMap<>();
+  private String clientTransport = "netty";
 
   private interface Step {
     void run() throws Exception;
@@ -73,6 +79,18 @@ class SwapsTest {
   @ExtendWith(ExamplePlugins.class)
   void everySwapKeepsEveryAnswer() throws Exception {
     underLoad(this::swapEverything);
+  }
+
+  @Test
+  @Tag("faults")
+  @ExtendWith(GrpcExample.class)
+  void theTransportOnGrpcIsSwappedInAndOutAndSwapsItsTls() throws Exception {
+    underLoad(() -> {
+      measure("transport netty to grpc", () -> transportOfPeersAndClients("netty", "grpc"));
+      measure("grpc with TLS to plain", () -> tls(false));
+      measure("grpc from plain to TLS", () -> tls(true));
+      measure("transport grpc to netty", () -> transportOfPeersAndClients("grpc", "netty"));
+    });
   }
 
   @Test
@@ -301,6 +319,17 @@ class SwapsTest {
     round(Map.of(SECOND, ""));
   }
 
+  private void transportOfPeersAndClients(String from, String to) throws Exception {
+    ids().forEach(id -> secondAddresses.put(id, FreePorts.HOST + ":" + FreePorts.one()));
+    round(Map.of(SECOND, to));
+    clientTransport = to;
+    replaceJavaClient(java.tls);
+    round(Map.of(TRANSPORT, to, SECOND, from));
+    secondAddresses.clear();
+    round(Map.of(SECOND, ""));
+    awaitAtAllMembers("transport", to);
+  }
+
   private void tls(boolean wanted) throws Exception {
     keys.remove("synod.keys");
     round(Map.of(SECURITY, "mixed"));
@@ -337,7 +366,9 @@ class SwapsTest {
     servers.stop(id);
     load.awaitMore();
     whileStopped.accept(id);
-    servers.start(id, keys);
+    Map<String, String> own = new TreeMap<>(keys);
+    Optional.ofNullable(secondAddresses.get(id)).ifPresent(at -> own.put(SECOND + "-listen", at));
+    servers.start(id, own);
     awaitService(id);
     java.awaitMore();
   }
@@ -372,12 +403,12 @@ class SwapsTest {
 
     JavaLoad(boolean tls) {
       this.tls = tls;
-      SynodClientBuilder builder = SynodClient.builder("old");
+      SynodClientBuilder builder = SynodClient.builder("old").transport(clientTransport);
       if (tls) {
         builder.keys(Path.of(servers.keysSetting("alice")));
       }
-      List<String> nodes =
-          cluster.processes().stream().map(seat -> seat.acceptor().getAuthority()).toList();
+      List<String> nodes = Stream.concat(secondAddresses.values().stream(),
+          cluster.processes().stream().map(seat -> seat.acceptor().getAuthority())).toList();
       running = CompletableFuture.runAsync(() -> {
         try (CountingClient client = new CountingClient(builder, nodes)) {
           while (!ended) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.synod.integration.harness.GrpcExample;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.integration.packaging.ThisBuild;
 import io.synod.tools.cluster.ServerProcess;
@@ -115,6 +116,16 @@ class TortureTest {
 
     assertNoFinding(result);
     assertThat(result.err()).contains("upgrade of n4");
+  }
+
+  @Tag("faults")
+  @Test
+  void theTransportOnGrpcHasNoFindingUnderTheFaultsOfNetworks() throws Exception {
+    List<String> classPath = new ArrayList<>(List.of(ThisBuild.classPath()));
+    GrpcExample.files().forEach(file -> classPath.add(file.toString()));
+    assertNoFinding(run(String.join(File.pathSeparator, classPath), "",
+        PATIENT + "-D synod.transport=grpc --faults kill,pause,partition,partition-one-way,"
+            + "partition-flapping,slow-network,low-bandwidth"));
   }
 
   /** Its native library writes all records to the operating system, so no kill loses one. */

@@ -1,0 +1,2 @@
+/** A transport on gRPC. It may use gRPC and the stable types of Synod. */
+package com.example.grpc;
