@@ -360,6 +360,7 @@
           <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
