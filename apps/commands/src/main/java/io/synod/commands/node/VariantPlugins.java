@@ -64,6 +64,12 @@ public record VariantPlugins(Map<String, String> keys) {
     return plugin(Slot.STORAGE) instanceof Plugins.StoragePlugin storage && !storage.durable();
   }
 
+  /** Whether nodes on different machines can reach each other. */
+  public boolean usesNetwork() {
+    return plugin(Slot.TRANSPORT) instanceof Plugins.TransportPlugin transport
+        && transport.remote();
+  }
+
   private boolean quorumsHave(Predicate<QuorumSystem> property) {
     String spec = keys.get(Slot.QUORUM.key());
     return plugin(Slot.QUORUM) instanceof Plugins.Quorum quorum && QuorumTraits.holds(

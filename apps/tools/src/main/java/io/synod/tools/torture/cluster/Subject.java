@@ -144,7 +144,7 @@ public record Subject(
 
   /** Whether the nodes send their messages through a network. */
   public boolean usesNetwork() {
-    return "netty".equals(setting(Slot.TRANSPORT));
+    return plugins().usesNetwork();
   }
 
   private VariantPlugins plugins() {
