@@ -158,6 +158,8 @@ final class TidyRules {
       return "io.synod.runtime.injection";
     } else if (module.equals("libraries/admin-port")) {
       return "io.synod.admin";
+    } else if (module.equals("transport-plugins/netty")) {
+      return "io.synod.transport"; // it also has the base for other transports
     } else if (module.equals("testkit/junit")) {
       return "io.synod.junit";
     } else if (module.startsWith("testkit/")) {

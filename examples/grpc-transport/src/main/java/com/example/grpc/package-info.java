@@ -1,2 +1,6 @@
-/** A transport on gRPC. It may use gRPC and the stable types of Synod. */
+/**
+ * A transport on gRPC.
+ *
+ * <p>May use gRPC and the stable types of Synod.
+ */
 package com.example.grpc;

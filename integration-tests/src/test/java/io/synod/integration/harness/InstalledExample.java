@@ -27,11 +27,11 @@ abstract class InstalledExample implements BeforeEachCallback, AfterEachCallback
     thread.setContextClassLoader(loader);
   }
 
+  /** The loader stays open, because the threads of a library may end later, and load classes. */
   @Override
-  public final void afterEach(ExtensionContext context) throws IOException {
+  public final void afterEach(ExtensionContext context) {
     if (loader != null) {
       Thread.currentThread().setContextClassLoader(loader.getParent());
-      loader.close();
     }
   }
 }

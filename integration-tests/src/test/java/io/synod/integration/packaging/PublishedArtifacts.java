@@ -97,7 +97,7 @@ public final class PublishedArtifacts {
    * The same for a project that also imports other lists of versions.
    *
    * @param boms each as {@code group:artifact:version}
-   * @param artifacts each as {@code group:artifact}, or only the name of an artifact of Synod
+   * @param artifacts each as {@code group:artifact[:version]}, or the name of one of Synod
    */
   List<Path> classPath(List<String> boms, String... artifacts)
       throws IOException, InterruptedException {
@@ -107,8 +107,10 @@ public final class PublishedArtifacts {
             + "<type>pom</type><scope>import</scope></dependency>")).collect(Collectors.joining());
     String dependencies = Stream.of(artifacts)
         .map(name -> name.contains(":") ? name : "io.synod:" + name)
-        .map(name -> "<dependency><groupId>" + name.replace(":", "</groupId><artifactId>")
-            + "</artifactId></dependency>").collect(Collectors.joining());
+        .map(name -> name.split(":", -1))
+        .map(parts -> "<dependency><groupId>" + parts[0] + "</groupId><artifactId>" + parts[1]
+            + "</artifactId>" + (parts.length > 2 ? "<version>" + parts[2] + "</version>" : "")
+            + "</dependency>").collect(Collectors.joining());
     Path project = Files.createTempDirectory(directory, "consumer");
     Files.writeString(project.resolve("pom.xml"), PROJECT.formatted(imports, dependencies));
     Path log = project.resolve("log");

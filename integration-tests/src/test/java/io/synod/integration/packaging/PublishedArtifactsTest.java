@@ -69,8 +69,7 @@ class PublishedArtifactsTest {
   /** The flavor for Android lacks classes that Guice needs for some bindings. */
   @Test
   void aNodeRunsWithTheGuavaThatGrpcBrings() throws Exception {
-    List<Path> jars = artifacts.classPath(
-        List.of("com.google.guava:guava-bom:32.1.3-android"), "com.google.guava:guava", "synod");
+    List<Path> jars = artifacts.classPath("com.google.guava:guava:32.1.3-android", "synod");
     assertThat(joined(jars)).contains("-android.jar").doesNotContain("-jre.jar");
     assertThat(counter(jars, "memory")).contains("Applied");
   }

@@ -123,9 +123,11 @@ class TortureTest {
   void theTransportOnGrpcHasNoFindingUnderTheFaultsOfNetworks() throws Exception {
     List<String> classPath = new ArrayList<>(List.of(ThisBuild.classPath()));
     GrpcExample.files().forEach(file -> classPath.add(file.toString()));
-    assertNoFinding(run(String.join(File.pathSeparator, classPath), "",
+    Result result = run(String.join(File.pathSeparator, classPath), "",
         PATIENT + "-D synod.transport=grpc --faults kill,pause,partition,partition-one-way,"
-            + "partition-flapping,slow-network,low-bandwidth"));
+            + "partition-flapping,slow-network,low-bandwidth");
+    assertNoFinding(result);
+    assertThat(result.err()).doesNotContain("use no network");
   }
 
   /** Its native library writes all records to the operating system, so no kill loses one. */

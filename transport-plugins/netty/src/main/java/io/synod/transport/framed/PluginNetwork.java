@@ -107,8 +107,10 @@ final class PluginNetwork implements Network {
         } else {
           channel.doClose();
         }
-      } catch (Throwable e) { // of the plugin's code, and it concerns only this attempt
+      } catch (IOException e) {
         made.completeExceptionally(telling(e));
+      } catch (Throwable e) { // of the plugin's code, and it concerns only this attempt
+        made.completeExceptionally(new IOException(e.toString(), e));
       }
     });
     long millis = settings.get(NettySettings.CONNECT_TIMEOUT)
