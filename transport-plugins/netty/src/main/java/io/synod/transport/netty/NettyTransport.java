@@ -41,8 +41,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The node side of a transport over a {@link Network}. The node's loop encodes and queues messages. One
- * task per turn passes all queues to the event loop that owns the outbound connections. After
+ * The node side of a transport over a {@link Network}. The node's loop encodes and queues messages.
+ * One task per turn passes all queues to the event loop that owns the outbound connections. After
  * {@link #poller}, that event loop runs on the node's loop, and also gets the inbound connections
  * of peers after their handshake. Clients always stay on the threads of the transport.
  * {@link #close} must not be called on those threads; calls after it do nothing.

@@ -1,7 +1,6 @@
 package io.synod.transport.framed;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
