@@ -29,6 +29,7 @@ interface Fixture {
     all.add(new ShardsFixture());
     all.add(new ChangedGroupFixture());
     all.add(new HostBackupFixture());
+    all.add(new RecordsFixture());
     all.addAll(AcceptorFixture.all());
     return all;
   }

@@ -65,8 +65,8 @@ public interface Journal extends AutoCloseable {
 
   /**
    * Reads all records, starting with the oldest one kept. Called once, before the first append; may
-   * block. An incomplete last record is removed. Damage before the durable end is refused with the
-   * file and the offset.
+   * block. An incomplete last record is removed. Damage before the durable end, such as a changed
+   * byte, a cut or a lost file, is refused with the file and the offset or position.
    */
   void replay(Visitor visitor) throws StorageException;
 

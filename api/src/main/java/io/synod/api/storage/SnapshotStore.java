@@ -25,7 +25,8 @@ public interface SnapshotStore extends AutoCloseable {
 
   /**
    * Reads a part of the snapshot up to {@code last} into {@code into}; returns the number of bytes,
-   * 0 at its end, -1 if that snapshot does not exist (any more).
+   * 0 at its end, -1 if that snapshot does not exist (any more). A peer trusts these bytes, so the
+   * store should check them too.
    */
   int read(InstanceId last, long offset, ByteBuffer into) throws StorageException;
 

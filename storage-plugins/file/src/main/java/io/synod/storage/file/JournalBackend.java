@@ -6,6 +6,8 @@ import java.io.IOException;
 /**
  * Where the thread of a {@link ThreadedJournal} writes to. Only that thread calls the methods,
  * except {@link #backlog}. After the first exception only {@link #close} is called.
+ *
+ * <p>A storage on an embedded database needs less: see {@link DirectoryStoragePlugin}.
  */
 public interface JournalBackend {
   /**

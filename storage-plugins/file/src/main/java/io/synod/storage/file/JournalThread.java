@@ -129,9 +129,11 @@ final class JournalThread implements Runnable {
     }
     if (failure == null) {
       try {
-        writeAndForce();
+        // Read before the write, which might lack the checkpoint of a later request.
+        long before = dropWanted;
+        writeAndForce(before);
         tellDurable();
-        dropSegments();
+        dropSegments(before);
       } catch (IOException e) {
         fail(medium.unwritable(e));
       } catch (RuntimeException | Error e) {
@@ -143,9 +145,9 @@ final class JournalThread implements Runnable {
     LockSupport.unpark(blocked);
   }
 
-  private void writeAndForce() throws IOException {
+  private void writeAndForce(long dropBefore) throws IOException {
     long written = medium.write();
-    if (!pending.isEmpty() || dropWanted > dropped) {
+    if (!pending.isEmpty() || dropBefore > dropped) {
       medium.force(written);
     }
   }
@@ -156,8 +158,7 @@ final class JournalThread implements Runnable {
     }
   }
 
-  private void dropSegments() throws IOException {
-    long before = dropWanted;
+  private void dropSegments(long before) throws IOException {
     if (before > dropped) {
       medium.dropBefore(before);
       dropped = before;

@@ -21,8 +21,8 @@
  * this one.
  */
 @Internal(except = {
-    DirectoryStorage.class, DurableEndFile.class, FileStoragePlugin.class, JournalBackend.class,
-    ThreadedJournal.class
+    DirectoryStorage.class, DirectoryStoragePlugin.class, DurableEndFile.class,
+    FileStoragePlugin.class, JournalBackend.class, RecordStore.class, ThreadedJournal.class
 })
 package io.synod.storage.file;
 
