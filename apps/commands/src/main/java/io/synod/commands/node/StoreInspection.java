@@ -5,6 +5,7 @@ import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.ShippedPlugins;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.store.HostInspector;
@@ -36,7 +37,8 @@ final class StoreInspection {
   static Report run(Path directory, Optional<NodeConfig> configured, RecordPrinter printer)
       throws IOException {
     StoreCheck.refuseUnfinished(directory);
-    List<Plugin> plugins = InstalledPlugins.find(LogCommand.class.getClassLoader()).usable();
+    List<Plugin> plugins =
+        InstalledPlugins.find(ShippedPlugins.loaderFor(LogCommand.class)).usable();
     if (HostInspector.isHost(directory)) {
       return HostInspector.hasKnownFiles(directory) && configured.map(StorageCommand::stores)
           .filter(StoreInspection::needsPlugin).isEmpty()
