@@ -6,4 +6,9 @@ package io.synod.testkit.contract;
  * @deprecated Use {@link io.synod.testkit.contracts.JournalContract}.
  */
 @Deprecated
-public abstract class JournalContract extends io.synod.testkit.contracts.JournalContract {}
+public abstract class JournalContract extends io.synod.testkit.contracts.JournalContract {
+  @Override
+  protected boolean guardsItsFiles() {
+    return false;
+  }
+}

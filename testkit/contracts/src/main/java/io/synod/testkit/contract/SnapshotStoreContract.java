@@ -12,4 +12,9 @@ public abstract class SnapshotStoreContract
   protected boolean deletesSnapshots() {
     return false;
   }
+
+  @Override
+  protected boolean guardsItsFiles() {
+    return false;
+  }
 }

@@ -6,4 +6,9 @@ package io.synod.testkit.contract;
  * @deprecated Use {@link io.synod.testkit.contracts.StorageContract}.
  */
 @Deprecated
-public abstract class StorageContract extends io.synod.testkit.contracts.StorageContract {}
+public abstract class StorageContract extends io.synod.testkit.contracts.StorageContract {
+  @Override
+  protected boolean guardsItsFiles() {
+    return false;
+  }
+}

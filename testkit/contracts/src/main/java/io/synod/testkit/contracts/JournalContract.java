@@ -1,7 +1,10 @@
 package io.synod.testkit.contracts;
 
+import static io.synod.testkit.contracts.DamageTrials.random;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.effect.PluginRecords;
@@ -11,6 +14,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +23,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The properties of every journal. Tests with restarts run for durable plugins only. They cannot
  * see a missing fsync, because the operating system keeps what was written. To find that, run
  * {@code synod torture --faults power-failure-all -D synod.storage=NAME} as root on Linux.
+ *
+ * <p>The tests of damage change the files in the store's directory, whatever their format. They
+ * copy them often, so choose small files in {@link #settings}.
  */
 public abstract class JournalContract extends StorageFixture {
   @Test
@@ -314,5 +322,133 @@ public abstract class JournalContract extends StorageFixture {
     assertThatThrownBy(() -> answer.get(60, TimeUnit.SECONDS))
         .isInstanceOf(ExecutionException.class)
         .hasCauseInstanceOf(StorageException.class);
+  }
+
+  @Test
+  void positionsContinueAfterADropAndARestart() throws Exception {
+    assumeTrue(tested().durable(), "does not apply: the storage is not durable");
+    List<String> kept = new ArrayList<>();
+    for (int run = 0; run < 3; run++) {
+      try (Storage storage = open()) {
+        Journal journal = storage.journal();
+        assertThat(replayed(journal)).isEqualTo(kept);
+        journal.append(bytes("old"));
+        long checkpoint = journal.appendCheckpoint(bytes("checkpoint"));
+        synced(journal);
+        journal.dropBefore(checkpoint);
+        kept = List.of(checkpoint + ":checkpoint", journal.append(bytes("new")) + ":new");
+        synced(journal);
+      }
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void aFlippedBitInForcedRecordsIsRefused() throws Exception {
+    damageForcedRecords(Damage::flippedBits);
+  }
+
+  @Tag("slow")
+  @Test
+  void aCutInForcedRecordsIsRefused() throws Exception {
+    damageForcedRecords(Damage::cuts);
+  }
+
+  @Tag("slow")
+  @Test
+  void aLostFileWithForcedRecordsIsRefused() throws Exception {
+    damageForcedRecords((image, targets) -> Damage.lostFiles(image));
+  }
+
+  private void damageForcedRecords(Damage.Kind kind) throws Exception {
+    DamageTrials trials = new DamageTrials(this, storage -> digests(storage.journal()));
+    Storage storage = open();
+    replayed(storage.journal());
+    trials.run(storage, forceRecords(storage.journal()), kind);
+  }
+
+  /** Three segments, so that the first, the last or one between them can be lost. */
+  private static List<byte[]> forceRecords(Journal journal) throws Exception {
+    List<byte[]> records = IntStream.range(0, 9).mapToObj(i -> random(700, i)).toList();
+    for (int i = 0; i < records.size(); i++) {
+      if (i == 3 || i == 6) {
+        journal.appendCheckpoint(ByteBuffer.wrap(records.get(i)));
+      } else {
+        journal.append(ByteBuffer.wrap(records.get(i)));
+      }
+      synced(journal);
+    }
+    return records;
+  }
+
+  private static List<String> digests(Journal journal) throws StorageException {
+    List<String> records = new ArrayList<>();
+    journal.replay((position, bytes) -> records.add(digest(position, bytes)));
+    return records;
+  }
+
+  private static String digest(long position, ByteBuffer bytes) {
+    return "record " + position + " with the hash " + bytes.hashCode();
+  }
+
+  @Test
+  void aTornEndIsRemovedAndTheJournalGoesOn() throws Exception {
+    DamageTrials trials = new DamageTrials(this, storage -> digests(storage.journal()));
+    byte[] torn = random(700, -1);
+    StoreImage before;
+    StoreImage after;
+    try (Storage storage = open()) {
+      replayed(storage.journal());
+      List<byte[]> forced = forceRecords(storage.journal());
+      before = trials.killed(forced);
+      storage.journal().append(ByteBuffer.wrap(torn));
+      synced(storage.journal());
+      after = trials.killed(forced);
+    }
+    List<String> intact;
+    try (Storage storage = open()) {
+      intact = digests(storage.journal());
+    }
+    List<StoreImage> crashes = before.tornBy(after, torn);
+    assumeTrue(!crashes.isEmpty(), "does not apply: no file grows by the bytes of a record");
+    for (StoreImage crash : crashes) {
+      crash.writeTo(store());
+      List<String> expected = new ArrayList<>(intact.subList(0, intact.size() - 1));
+      try (Storage storage = open()) {
+        assertThat(digests(storage.journal())).isEqualTo(expected);
+        expected.add(digest(storage.journal().append(bytes("next")), bytes("next")));
+        synced(storage.journal());
+      }
+      try (Storage storage = open()) {
+        assertThat(digests(storage.journal())).as("after one more record").isEqualTo(expected);
+      }
+    }
+  }
+
+  @Test
+  void aReaderRefusesARecordThatWasDamagedAfterTheStart() throws Exception {
+    DamageTrials trials = new DamageTrials(this, storage -> digests(storage.journal()));
+    List<byte[]> forced;
+    try (Storage storage = open()) {
+      replayed(storage.journal());
+      forced = forceRecords(storage.journal());
+    }
+    Journal journal = open().journal();
+    Journal.Reader reader = readerOf(journal);
+    List<Long> positions = new ArrayList<>();
+    journal.replay((position, bytes) -> positions.add(position));
+    List<StoreImage.Place> copies = trials.killed(forced).find(forced.get(1));
+    assumeTrue(!copies.isEmpty(), "does not apply: no file has the bytes of a record");
+    for (StoreImage.Place copy : copies) {
+      try (FileChannel file = FileChannel.open(store().resolve(copy.file()), WRITE)) {
+        file.write(ByteBuffer.wrap(new byte[] {(byte) (forced.get(1)[0] ^ 1)}), copy.offset());
+      }
+    }
+    List<Boolean> intact = new ArrayList<>();
+    Throwable refusal = catchThrowable(() -> reader.read(positions.get(1), positions.get(1),
+        (position, bytes) -> intact.add(bytes.equals(ByteBuffer.wrap(forced.get(1))))));
+    if (!(refusal instanceof StorageException)) {
+      assertThat(intact).as("without a refusal, a cache must have it").containsExactly(true);
+    }
   }
 }

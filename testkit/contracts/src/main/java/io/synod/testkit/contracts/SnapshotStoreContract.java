@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The properties of every snapshot store. */
@@ -202,5 +204,70 @@ public abstract class SnapshotStoreContract extends StorageFixture {
     SnapshotStore store = open().snapshots();
     assertThat(store.newest()).contains(new SnapshotInfo(TEN, content.length));
     assertThat(newest(store)).isEqualTo(content);
+  }
+
+  @Tag("slow")
+  @Test
+  void aFlippedBitInASnapshotIsRefused() throws Exception {
+    damageASnapshot(Damage::flippedBits);
+  }
+
+  @Tag("slow")
+  @Test
+  void aCutInASnapshotIsRefused() throws Exception {
+    damageASnapshot(Damage::cuts);
+  }
+
+  /** The store may say that it has none, because the node knows which snapshot it needs. */
+  @Tag("slow")
+  @Test
+  void aLostFileLeavesNoWrongSnapshot() throws Exception {
+    DamageTrials trials = new DamageTrials(this, storage -> {
+      if (storage.snapshots().newest().isEmpty()) {
+        throw new StorageException("the node misses the snapshot in " + store());
+      }
+      return digestOfNewest(storage);
+    });
+    damageASnapshot(trials, (image, targets) -> Damage.lostFiles(image));
+  }
+
+  private void damageASnapshot(Damage.Kind kind) throws Exception {
+    damageASnapshot(new DamageTrials(this, SnapshotStoreContract::digestOfNewest), kind);
+  }
+
+  private void damageASnapshot(DamageTrials trials, Damage.Kind kind) throws Exception {
+    byte[] content = content(100_000, 9);
+    Storage storage = open();
+    store(storage.snapshots(), TEN, content);
+    trials.run(storage, List.of(Arrays.copyOf(content, 99_000),
+        Arrays.copyOfRange(content, 99_000, content.length)), kind);
+  }
+
+  private static List<String> digestOfNewest(Storage storage) throws IOException {
+    Optional<SnapshotInfo> info = storage.snapshots().newest();
+    if (info.isEmpty()) {
+      return List.of("no snapshot");
+    }
+    try (InputStream in = storage.snapshots().openNewest()) {
+      return List.of(info.get() + " with the hash " + Arrays.hashCode(in.readAllBytes()));
+    }
+  }
+
+  @Test
+  void aSnapshotThatACrashInterruptsLeavesThePreviousOne() throws Exception {
+    DamageTrials trials = new DamageTrials(this, SnapshotStoreContract::digestOfNewest);
+    byte[] content = content(10_000, 1);
+    StoreImage crash;
+    try (Storage storage = open()) {
+      store(storage.snapshots(), ONE, content);
+      try (SnapshotStore.Sink sink = storage.snapshots().create(TEN)) {
+        sink.stream().write(content(200_000, 2));
+        crash = trials.killed(List.of(content));
+      }
+    }
+    crash.writeTo(store());
+    SnapshotStore store = open().snapshots();
+    assertThat(newest(store)).isEqualTo(content);
+    assertThat(store(store, TEN, content)).as("the next try").isEqualTo(store.newest().get());
   }
 }

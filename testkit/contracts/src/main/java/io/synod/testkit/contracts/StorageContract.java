@@ -5,15 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
+import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.FilePool;
+import io.synod.files.LogFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -86,6 +95,70 @@ public abstract class StorageContract extends StorageFixture {
     }
     first.close();
     open();
+  }
+
+  @Tag("slow")
+  @Test
+  void aSecondProcessCannotOpenAStoreInUse() throws Exception {
+    assumeTrue(tested().durable(), "does not apply: the storage is not durable");
+    assumeTrue(guardsItsFiles(), "does not apply: the test says that it guards no files");
+    open().close();
+    try (OtherProcess other = new OtherProcess(this)) {
+      String unused = other.tryToOpen();
+      assumeTrue(unused.equals(OtherProcess.OPENED) || unused.startsWith(OtherProcess.REFUSED),
+          "does not apply: another JVM cannot get the plugin from the test's class; " + unused);
+      assertThat(unused).as("after it was closed here").isEqualTo(OtherProcess.OPENED);
+      replayed(open().journal());
+      assertThat(other.tryToOpen()).startsWith(OtherProcess.REFUSED);
+      assertThatThrownBy(this::open).isInstanceOf(StorageException.class);
+      assertThat(other.tryToOpen()).as("after a refused attempt in this process; closing any"
+          + " channel of a file drops its POSIX locks").startsWith(OtherProcess.REFUSED);
+    }
+  }
+
+  @Test
+  void aPluginThatIdentifiesStoresNamesTheirOwnerAndChangesNothing() throws Exception {
+    assertThat(tested().identify(directory)).as("without a store").isEmpty();
+    assertThat(directory).isEmptyDirectory();
+    assumeTrue(tested().durable(), "does not apply: the storage is not durable");
+    open().close();
+    StoreImage before = StoreImage.of(store());
+    Optional<StoreIdentity> owner = tested().identify(store());
+    assertThat(StoreImage.of(store()).hasFilesOf(before)).as("the files are unchanged").isTrue();
+    assumeTrue(owner.isPresent(), "does not apply: the plugin identifies no store");
+    assertThat(owner).contains(new StoreIdentity(CLUSTER, NODE, FIRST));
+  }
+
+  @Test
+  void aPluginThatNamesItsFilesNamesAllAndNoOthers() throws Exception {
+    assumeTrue(tested().durable(), "does not apply: the storage is not durable");
+    Optional<Predicate<String>> own = tested().ownFiles();
+    assumeTrue(own.isPresent(), "does not apply: the plugin does not name its files");
+    Storage storage = open();
+    replayed(storage.journal());
+    storage.journal().appendCheckpoint(bytes("a"));
+    synced(storage.journal());
+    try (SnapshotStore.Sink sink = storage.snapshots().create(InstanceId.FIRST)) {
+      sink.commit();
+    }
+    assertThat(store().toFile().list()).allMatch(own.get());
+    assertThat(List.of(FilePool.NAME, LogFiles.NAME, "letter.txt")).noneMatch(own.get());
+  }
+
+  @Test
+  void theNodesOwnDirectoriesAreLeftAlone() throws Exception {
+    assumeTrue(tested().durable(), "does not apply: the storage is not durable");
+    List<Path> kept = new ArrayList<>();
+    try (Storage storage = open()) {
+      Optional<Path> place = storage.filesDirectory();
+      assumeTrue(place.isPresent(), "does not apply: the storage has no directory for files");
+      for (String name : List.of(FilePool.NAME, LogFiles.NAME)) {
+        Path own = Files.createDirectory(place.get().resolve(name));
+        kept.add(Files.writeString(own.resolve("file"), "kept"));
+      }
+    }
+    journal().close();
+    assertThat(kept).allSatisfy(file -> assertThat(file).hasContent("kept"));
   }
 
   @Test

@@ -41,14 +41,27 @@ public abstract class StorageFixture extends PluginContract {
     return Settings.DEFAULTS;
   }
 
+  /**
+   * Whether to test damaged files and a second process. False only for a storage that is known to
+   * fail there, and so must hold no data that matters.
+   */
+  protected boolean guardsItsFiles() {
+    return true;
+  }
+
   @AfterEach
   void closeAll() {
     opened.forEach(Storage::close);
   }
 
+  /** Where {@link #open()} has its store. */
+  Path store() {
+    return directory.resolve("a/store");
+  }
+
   /** Opens the store of the test's directory. */
   Storage open() throws StorageException {
-    return open(directory.resolve("a/store"), CLUSTER, NODE, FIRST);
+    return open(store(), CLUSTER, NODE, FIRST);
   }
 
   Storage open(Path where, String cluster, NodeId node, Incarnation incarnation)
