@@ -271,6 +271,29 @@ public abstract class AcceptorContract extends PluginContract {
   }
 
   @Test
+  void anAuxiliaryForgetsNoVoteAfterTheDecidedOnes() {
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1, 5, 6, 7));
+    bench.acceptor().forgetVotesUpTo(InstanceId.of(2));
+    Promise promise = only(bench.ask(prepare(B2)), Promise.class);
+    assertThat(promise.firstVote().number()).isLessThanOrEqualTo(3);
+    for (long i = promise.firstVote().number(); i <= 3; i++) {
+      assertThat(promise.votes()).as("the votes from firstVote on")
+          .contains(new Vote(InstanceId.of(i), B1, value((int) i + 4)));
+    }
+  }
+
+  @Test
+  void theNewestVoteIsTheLastBeforeAGap() {
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1));
+    assertThat(bench.acceptor().newest()).isNull();
+    bench.ask(accept(B1, 1, 5, 6));
+    bench.ask(accept(B1, 5, 9));
+    assertThat(bench.acceptor().newest()).isEqualTo(value(6));
+  }
+
+  @Test
   void aCheckpointReplacesAllRecordsBeforeIt() {
     assumeTrue(tested().stable(), NOT_RESTORED);
     AcceptorHarness bench = bench();

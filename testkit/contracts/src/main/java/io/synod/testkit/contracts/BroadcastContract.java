@@ -22,6 +22,7 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -354,6 +355,57 @@ public abstract class BroadcastContract extends PluginContract {
           .contains(n3.store());
       n3.loseStore();
     }
+  }
+
+  /** The messages are large, so that none waits for a fuller batch. */
+  @Test
+  void aFencedMessageIsNotDeliveredAfterALaterLeaderHasBegun() {
+    LayerTestCluster<BroadcastNode> world = led();
+    BroadcastNode n1 = world.node(N1);
+    world.lose(sent -> sent.touches(N1));
+    for (int i = 0; i < 3; i++) {
+      n1.turn(() -> n1.broadcast().broadcast(Arrays.copyOf(BroadcastNode.bytes(1), 300_000)));
+    }
+    n1.turn(() -> n1.broadcast().broadcastFenced(Arrays.copyOf(BroadcastNode.bytes(2), 300_000)));
+    world.settle();
+    n1.lead(false);
+    world.node(N2).lead(true);
+    world.settle();
+    world.node(N2).broadcast(3);
+    world.settle();
+    world.node(N2).lead(false);
+    world.lose(sent -> sent.touches(N2));
+    for (int attempt = 0; attempt < 2; attempt++) { // the first may meet the ballot of n2
+      n1.lead(true);
+      world.pass(SETTLED_MS);
+    }
+    assertThat(n1.numbers()).contains(3).doesNotContain(2);
+  }
+
+  @Test
+  void theAgeOfAReportIsInNanoseconds() {
+    LayerTestCluster<BroadcastNode> world = led();
+    BroadcastNode n3 = world.node(N3);
+    n3.turn(n3.broadcast()::report);
+    world.settle();
+    world.lose(sent -> sent.touches(N3));
+    long before = world.node(N1).broadcast().sinceLastHeard(N3).orElseThrow();
+    world.pass(300);
+    assertThat(world.node(N1).broadcast().sinceLastHeard(N3))
+        .hasValue(before + 300 * LayerTestCluster.MS);
+  }
+
+  @Test
+  void aWaitForAcceptedMessagesIsAnsweredOnce() {
+    LayerTestCluster<BroadcastNode> world = led();
+    broadcast(world, 0, 10);
+    List<Long> answers = new ArrayList<>();
+    for (BroadcastNode node : List.of(world.node(N2), world.node(N1))) {
+      node.turn(() -> node.broadcast().afterAccepted(answers::add));
+      world.pass(SETTLED_MS);
+    }
+    assertThat(answers).hasSize(2).as("at a follower").startsWith(-1L);
+    assertThat(answers.get(1)).isBetween(0L, world.node(N1).broadcast().decided().number());
   }
 
   @Test

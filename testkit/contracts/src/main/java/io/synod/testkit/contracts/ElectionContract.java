@@ -3,11 +3,14 @@ package io.synod.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -124,6 +127,29 @@ public abstract class ElectionContract extends PluginContract {
     world.run(500);
     stabilise(world, "after " + deposed);
     staysAsItIs(world, "after " + deposed);
+  }
+
+  @Test
+  void aWrongHintThatTheLeaderIsDownLeavesOneLeader() {
+    SimulatedElections world = stable(3, 2);
+    String leader = world.leaderAt("n1");
+    world.ids().stream().filter(id -> !id.equals(leader))
+        .forEach(id -> world.election(id).onDown(NodeId.of(leader)));
+    world.run(500);
+    stabilise(world, "after hints about " + leader);
+    staysAsItIs(world, "after hints about " + leader);
+  }
+
+  @Test
+  void aCandidateLeadsAfterATransferToIt() {
+    SimulatedElections world = stable(3, 2);
+    world.run(1_000);
+    WeakLeaderElection leader = world.election(world.leaderAt("n1"));
+    assumeTrue(!leader.candidates().isEmpty(), "does not apply: the election names no candidates");
+    NodeId successor = Collections.max(leader.candidates());
+    leader.transferTo(successor);
+    world.run(stabilisesWithin().toMillis());
+    assertThat(world.leaders()).containsExactly(successor.name());
   }
 
   @Test

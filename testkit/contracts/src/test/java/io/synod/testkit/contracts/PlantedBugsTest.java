@@ -45,6 +45,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -267,6 +268,25 @@ class PlantedBugsTest {
             argument(TotalOrderBroadcast.class, "handle", ConsensusEvent.class, event ->
                 event instanceof ConsensusEvent.Ready ready
                     ? new EarlierBallotsSettled(ready.ballot()) : event)));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> bugsInSmallerDutiesAreFound() {
+    return Stream.of(
+        acceptor("forgets too much", AcceptorContract::anAuxiliaryForgetsNoVoteAfterTheDecidedOnes,
+            argument(LocalAcceptor.class, "forgetVotesUpTo", InstanceId.class, InstanceId::next)),
+        acceptor("oldest vote", AcceptorContract::theNewestVoteIsTheLastBeforeAGap,
+            each(LocalAcceptor.class, "newest",
+                (inner, node) -> (args, proceed) -> inner.vote(InstanceId.FIRST))),
+        broadcast("not fenced",
+            BroadcastContract::aFencedMessageIsNotDeliveredAfterALaterLeaderHasBegun,
+            each(TotalOrderBroadcast.class, "broadcastFenced",
+                (inner, node) -> (args, proceed) -> inner.broadcast((byte[]) args[0]))),
+        broadcast("always just heard", BroadcastContract::theAgeOfAReportIsInNanoseconds,
+            around(TotalOrderBroadcast.class, "sinceLastHeard",
+                (args, proceed) -> OptionalLong.of(0))),
+        broadcast("never answers", BroadcastContract::aWaitForAcceptedMessagesIsAnsweredOnce,
+            around(TotalOrderBroadcast.class, "afterAccepted", (args, proceed) -> null)));
   }
 
   private static DynamicTest found(String bug, Runnable test) {
