@@ -95,6 +95,7 @@
     <module>examples/testing</module>
     <!-- A project of its own, without this parent, as somebody else would have it. -->
     <module>examples/third-party</module>
+    <module>examples/sqlite-storage</module>
     <module>integration-tests</module>
     <module>integration-tests/simulations</module>
   </modules>

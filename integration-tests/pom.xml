@@ -77,6 +77,10 @@
     </dependency>
     <!-- For the order of the build only: its jar is dropped in, and must not be on the class path. -->
     <dependency><groupId>com.example</groupId><artifactId>synod-plugins</artifactId><version>1.0.0-SNAPSHOT</version><type>pom</type><scope>test</scope></dependency>
+    <dependency>
+      <groupId>com.example</groupId><artifactId>synod-sqlite</artifactId><version>1.0.0-SNAPSHOT</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Real servers: H2, a bucket, etcd and PostgreSQL. -->
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-test-servers</artifactId><scope>test</scope></dependency>

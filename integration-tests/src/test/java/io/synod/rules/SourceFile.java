@@ -40,7 +40,7 @@ record SourceFile(String path, String text) {
 
   /** Whether it belongs to a project of its own, with packages of its own. */
   boolean isForeign() {
-    return path.startsWith("examples/third-party/");
+    return path.startsWith("examples/third-party/") || path.startsWith("examples/sqlite-storage/");
   }
 
   boolean isAlgorithm() {

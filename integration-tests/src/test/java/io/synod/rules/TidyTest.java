@@ -18,7 +18,7 @@ class TidyTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
   private static final String ELSEWHERE =
       "testkit/uncaught|apps/benchmarks.*|libraries/(core|synod|bom)"
-          + "|examples/(spring-boot|third-party)|integration-tests/simulations";
+          + "|examples/(spring-boot|third-party|sqlite-storage)|integration-tests/simulations";
   private static final Pattern ARTIFACT =
       Pattern.compile("</parent>\\s*(<groupId>.+?</groupId>\\s*)?<artifactId>(.+?)</artifactId>");
 

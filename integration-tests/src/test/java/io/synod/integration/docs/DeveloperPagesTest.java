@@ -92,6 +92,15 @@ class DeveloperPagesTest extends PageTest {
         .contains("plain-files", "highest");
   }
 
+  /** The build has run the tests of that project. */
+  @Test
+  void aServerUsesTheStorageOnSqlite() {
+    shell.run("mkdir examples/sqlite-storage && cp -r " + ShellWords.root()
+        + "/examples/sqlite-storage/{pom.xml,src} examples/sqlite-storage/");
+    shell.run(Section.OWN_STORAGE.commands("package$", "$0 -Dmaven.test.skip"));
+    assertThat(shell.run("find . -name journal.db")).contains("n1/records/journal.db");
+  }
+
   /** Puts the jar of this build where the first command would, and returns the other commands. */
   private List<String> withBuiltJar(String example, List<String> commands) {
     assertThat(shell.planBuild(commands.get(0))).contains("synod-example-" + example);

@@ -55,6 +55,7 @@ enum Section {
   BENCH_GROUPS("docs/performance.md", "## Many groups"),
   BENCH_OTHERS("docs/performance.md", "## Measure your own case"),
   PLAYGROUND("docs/playground.md", "# The playground"),
+  OWN_STORAGE("docs/plugins.md", "### Write a storage"),
   PLUGINS("docs/plugins.md", "## Use it"),
   SECURE_CLUSTER("docs/security.md", "## Start a cluster with TLS and passwords"),
   SIMULATE("docs/simulation.md", "## Run it"),

@@ -17,6 +17,7 @@ import io.synod.integration.harness.ExamplePlugins;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
+import io.synod.integration.harness.SqliteExample;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.RealCluster;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
@@ -78,6 +79,18 @@ class SwapsTest {
   @Test
   void everySwapOfMembersCertificatesAndLeasesKeepsEveryAnswer() throws Exception {
     underLoad(this::swapMembers);
+  }
+
+  @Test
+  @Tag("faults")
+  @ExtendWith(SqliteExample.class)
+  void theStorageOnSqliteIsSwappedInAndOut() throws Exception {
+    underLoad(() -> {
+      measure("storage file to sqlite", () -> storage("file", "sqlite"));
+      awaitAtAllMembers("storage", "sqlite");
+      measure("storage sqlite to file", () -> storage("sqlite", "file"));
+      awaitAtAllMembers("storage", "file");
+    });
   }
 
   private void underLoad(Step swaps) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.harness.SqliteExample;
 import io.synod.integration.packaging.ThisBuild;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.tools.torture.cluster.Sandbox;
@@ -135,6 +136,29 @@ class TortureTest {
   void aJournalThatFsyncsHasNoFinding() throws Exception {
     assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
     assertNoFinding(torture(PATIENT + POWER_FAILURE));
+  }
+
+  private Result tortureSqlite(String options) throws Exception {
+    List<String> classPath = new ArrayList<>(List.of(ThisBuild.classPath()));
+    SqliteExample.files().forEach(file -> classPath.add(file.toString()));
+    // Each killed process leaves its copy of the native library.
+    return run(String.join(File.pathSeparator, classPath),
+        "\"-Dorg.sqlite.tmpdir=" + directory + "\"", PATIENT + "-D synod.storage=sqlite " + options);
+  }
+
+  @Tag("faults")
+  @Test
+  void theStorageOnSqliteHasNoFindingUnderTheFaultsOfDisks() throws Exception {
+    assumeTrue(Sandbox.obstacle().isEmpty(), "power failures need root");
+    assertNoFinding(tortureSqlite("--faults kill-all,power-failure,power-failure-all,disk-full,"
+        + "sync-fails,data-truncated,data-corrupted,data-emptied,data-outdated"));
+  }
+
+  @Tag("faults")
+  @Test
+  void theStorageOnSqliteServesHosts() throws Exception {
+    Result result = tortureSqlite("--hosts 3 -D synod.kv.shards=2 --faults kill,kill-all");
+    assertThat(result.exit()).as(result.err()).isZero();
   }
 
   @Tag("faults")
