@@ -170,8 +170,15 @@ final class CheckedRecords {
     change(() -> store.append(first, records));
   }
 
+  /** Checks the result, because a mistake would show only at a start, or when the disk is full. */
   void deleteBefore(long position) throws IOException {
-    change(() -> store.deleteBefore(position));
+    change(() -> {
+      store.deleteBefore(position);
+      if (store.read(position).isEmpty() || position > 1 && store.read(position - 1).isPresent()) {
+        throw new IllegalStateException("a bug in " + store.getClass().getName() + ": deleteBefore("
+            + position + ") must keep that record, and delete those before it");
+      }
+    });
   }
 
   private interface Change {

@@ -26,8 +26,8 @@ public interface RecordStore {
   Optional<byte[]> read(long position) throws Exception;
 
   /**
-   * Deletes the records below this position, to make their space free. That need not be atomic or
-   * durable, because Synod never reads them again.
+   * Deletes the records below this position, so that {@link #read} no longer finds them. That need
+   * not be atomic or durable: after a crash, Synod ignores them.
    */
   void deleteBefore(long position) throws Exception;
 

@@ -40,6 +40,7 @@ class DirectoryStoragePluginTest {
   private final List<String> calls = new ArrayList<>();
   private volatile Callable<?> beforeChange = () -> null;
   private String name = "rows";
+  private int deletionError;
 
   private final DirectoryStoragePlugin plugin = new DirectoryStoragePlugin() {
     @Override
@@ -72,7 +73,7 @@ class DirectoryStoragePluginTest {
     public void deleteBefore(long position) throws Exception {
       calls.add("delete before " + position);
       beforeChange.call();
-      rows.headMap(position).clear();
+      rows.headMap(position + deletionError).clear();
     }
 
     @Override
@@ -191,6 +192,21 @@ class DirectoryStoragePluginTest {
       replayed(storage).dropBefore(2);
     }
     assertThat(contents()).containsExactly("b", "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 1})
+  void aDeletionOfTooFewOrTooManyRecordsEndsTheJournal(int error) throws IOException {
+    writeThreeRecords();
+    deletionError = error;
+    try (Storage storage = open()) {
+      Journal journal = replayed(storage);
+      journal.dropBefore(2);
+      assertThatThrownBy(() -> {
+        Stores.force(journal); // may be answered before the deletion
+        Stores.force(journal);
+      }).hasMessageContainingAll("a bug in", "deleteBefore(2)");
+    }
   }
 
   @Test

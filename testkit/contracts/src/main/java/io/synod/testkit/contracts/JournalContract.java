@@ -336,6 +336,7 @@ public abstract class JournalContract extends StorageFixture {
         long checkpoint = journal.appendCheckpoint(bytes("checkpoint"));
         synced(journal);
         journal.dropBefore(checkpoint);
+        synced(journal); // so that the next one shows a failure of the drop
         kept = List.of(checkpoint + ":checkpoint", journal.append(bytes("new")) + ":new");
         synced(journal);
       }
