@@ -141,7 +141,8 @@ public abstract class StorageContract extends StorageFixture {
     try (SnapshotStore.Sink sink = storage.snapshots().create(InstanceId.FIRST)) {
       sink.commit();
     }
-    assertThat(store().toFile().list()).allMatch(own.get());
+    assertThat(StoreImage.of(store()).files().keySet())
+        .map(file -> file.getName(0).toString()).allMatch(own.get());
     assertThat(List.of(FilePool.NAME, LogFiles.NAME, "letter.txt")).noneMatch(own.get());
   }
 

@@ -29,6 +29,9 @@ record StoreImage(List<Path> directories, SortedMap<Path, byte[]> files) {
 
   /** Reads until it finds the same twice, because threads of the store may still change files. */
   static StoreImage of(Path store) throws IOException {
+    if (Files.notExists(store)) { // a remote store need not create it
+      return new StoreImage(List.of(), new TreeMap<>());
+    }
     Optional<StoreImage> before = Optional.empty();
     for (int i = 0; i < TRIES; i++) {
       Optional<StoreImage> now = read(store);
