@@ -12,6 +12,9 @@
   <!-- A process of a benchmark, which prints its result for the command line. -->
   <suppress id="SystemOut" files="[/\\]DiskNode\.java"/>
 
+  <!-- The second process of a storage's contract, which prints its answers for the test. -->
+  <suppress id="SystemOut" files="[/\\]OtherProcess\.java"/>
+
   <!-- An example shows its result to the person who runs it. -->
   <suppress id="SystemOut" files="[/\\]examples[/\\]"/>
 

@@ -142,8 +142,9 @@ class TortureTest {
     List<String> classPath = new ArrayList<>(List.of(ThisBuild.classPath()));
     SqliteExample.files().forEach(file -> classPath.add(file.toString()));
     // Each killed process leaves its copy of the native library.
-    return run(String.join(File.pathSeparator, classPath),
-        "\"-Dorg.sqlite.tmpdir=" + directory + "\"", PATIENT + "-D synod.storage=sqlite " + options);
+    String flags = "\"-Dorg.sqlite.tmpdir=" + directory + "\"";
+    return run(String.join(File.pathSeparator, classPath), flags,
+        PATIENT + "-D synod.storage=sqlite " + options);
   }
 
   @Tag("faults")
