@@ -40,7 +40,9 @@ final class StoreInspection {
     List<Plugin> plugins =
         InstalledPlugins.find(ShippedPlugins.loaderFor(LogCommand.class)).usable();
     if (HostInspector.isHost(directory)) {
-      return HostInspector.hasKnownFiles(directory) && configured.map(StorageCommand::stores)
+      boolean known = HostInspector.hasKnownFiles(directory,
+          store -> identified(plugins, store).filter(StoreInspection::needsPlugin).isPresent());
+      return known && configured.map(StorageCommand::stores)
           .filter(StoreInspection::needsPlugin).isEmpty()
           ? byFiles(plugins, directory, printer) : ofHost(configured, directory, printer);
     }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -66,11 +67,16 @@ public final class HostInspector {
         place -> IdentityFile.hasFormat(new HostDirectory(place).identity(), IdentityFile.HOST));
   }
 
-  /** Whether a storage of Synod has written that host, so that {@link #inspect} can read it. */
-  public static boolean hasKnownFiles(Path root) {
+  /**
+   * Whether a storage of Synod has written that host, so that {@link #inspect} can read it.
+   *
+   * @param isOfPlugin tells a store that has Synod's identity file, but the journal of a plugin
+   */
+  public static boolean hasKnownFiles(Path root, Predicate<Path> isOfPlugin) {
     HostDirectory host = new HostDirectory(root);
     return Stream.of(host.main(), host.cold())
-        .anyMatch(journal -> !Files.exists(journal) || IdentityFile.owner(journal).isPresent());
+        .anyMatch(journal -> !Files.exists(journal)
+            || IdentityFile.owner(journal).isPresent() && !isOfPlugin.test(journal));
   }
 
   /**
