@@ -96,6 +96,7 @@
     <!-- Projects of their own, without this parent, as somebody else would have them. -->
     <module>examples/grpc-transport</module>
     <module>examples/third-party</module>
+    <module>examples/sqlite-storage</module>
     <module>integration-tests</module>
     <module>integration-tests/simulations</module>
   </modules>
