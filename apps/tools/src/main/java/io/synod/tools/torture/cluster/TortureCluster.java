@@ -3,6 +3,7 @@ package io.synod.tools.torture.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
+import io.synod.api.plugin.Slot;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.client.AdminClient;
 import io.synod.commands.node.ClusterLayout;
@@ -90,6 +91,11 @@ public final class TortureCluster extends ProcessCluster {
   @Override
   public Path data(int node) {
     return disk(node).data();
+  }
+
+  /** The one that servers and Java clients use. */
+  public String transport() {
+    return plan.subject().setting(Slot.TRANSPORT);
   }
 
   /** Present if the servers are hosts. */

@@ -26,16 +26,23 @@ final class FinalState {
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final long PAUSE_MILLIS = 200;
 
+  private final String transport;
   private final List<PeerAddress> nodes;
   private final Duration timeLimit;
   private final Optional<TorturedShards> shards;
 
-  /** The addresses of the nodes for the Java client. */
-  FinalState(List<PeerAddress> nodes, Duration timeLimit) {
-    this(nodes, timeLimit, Optional.empty());
+  FinalState(TortureCluster cluster, Duration timeLimit) {
+    this(cluster.transport(), cluster.addresses(), timeLimit, cluster.shards());
   }
 
-  FinalState(List<PeerAddress> nodes, Duration timeLimit, Optional<TorturedShards> shards) {
+  /** The addresses of single nodes for the Java client, with the usual transport. */
+  FinalState(List<PeerAddress> nodes, Duration timeLimit) {
+    this("netty", nodes, timeLimit, Optional.empty());
+  }
+
+  private FinalState(String transport, List<PeerAddress> nodes, Duration timeLimit,
+      Optional<TorturedShards> shards) {
+    this.transport = transport;
     this.shards = shards;
     this.nodes = nodes;
     this.timeLimit = timeLimit;
@@ -45,7 +52,7 @@ final class FinalState {
   Optional<List<Operation>> read(List<Operation> history) {
     List<Operation> reads = new ArrayList<>();
     try (Session session =
-        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, timeLimit, shards)) {
+        new JavaSession(transport, nodes, ReadMode.LINEARIZABLE, timeLimit, shards)) {
       for (List<String> some : portions(history)) {
         long invoked = System.nanoTime();
         Answer answer = session.call(
@@ -116,7 +123,7 @@ final class FinalState {
     Map<String, String> digests = new TreeMap<>();
     Duration answerTime = timeLimit.compareTo(ANSWER) < 0 ? timeLimit : ANSWER;
     for (int node : members) {
-      try (Session session = new JavaSession(TortureCluster.NAME,
+      try (Session session = new JavaSession(transport,
           List.of(nodes.get(node)), ReadMode.STALE, answerTime)) {
         Answer answer = session.call("DIGEST");
         String id = TortureCluster.id(node);

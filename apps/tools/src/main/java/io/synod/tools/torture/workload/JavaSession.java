@@ -10,6 +10,7 @@ import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
+import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturedShards;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -27,15 +28,15 @@ final class JavaSession implements Session {
   private final ReadMode readMode;
   private final Optional<TorturedShards> shards;
 
-  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
-    this(cluster, nodes, readMode, timeLimit, Optional.empty());
+  JavaSession(String transport, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
+    this(transport, nodes, readMode, timeLimit, Optional.empty());
   }
 
   /** With shards, a request goes to the group of its first key. */
-  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit,
+  JavaSession(String transport, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit,
       Optional<TorturedShards> shards) {
     this.shards = shards;
-    this.client = SynodClient.builder(cluster).nodes(nodes)
+    this.client = SynodClient.builder(TortureCluster.NAME).transport(transport).nodes(nodes)
         .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)
             .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
         .build();

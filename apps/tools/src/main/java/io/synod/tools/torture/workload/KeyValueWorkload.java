@@ -67,7 +67,7 @@ public final class KeyValueWorkload implements Workload {
 
   private Session javaSession(ReadMode mode, Duration timeLimit) {
     return new JavaSession(
-        TortureCluster.NAME, cluster.addresses(), mode, timeLimit, cluster.shards());
+        cluster.transport(), cluster.addresses(), mode, timeLimit, cluster.shards());
   }
 
   private static ReadMode readMode(int client) {
@@ -111,7 +111,7 @@ public final class KeyValueWorkload implements Workload {
   public List<String> compare(List<Integer> members) throws InterruptedException {
     before = history.operations();
     FinalState state =
-        new FinalState(cluster.addresses(), plan.timeLimit().time(), cluster.shards());
+        new FinalState(cluster, plan.timeLimit().time());
     Optional<List<Operation>> reads = state.read(before);
     if (reads.isEmpty()) {
       return List.of("the cluster does not answer at the end");
@@ -132,7 +132,7 @@ public final class KeyValueWorkload implements Workload {
     all.removeIf(this::mayBeStale);
     all.addAll(end);
     if (more) {
-      new FinalState(cluster.addresses(), SHORT, cluster.shards()).read(before)
+      new FinalState(cluster, SHORT).read(before)
           .ifPresent(all::addAll);
     }
     HistoryFile.write(cluster.directory.resolve("history.jsonl"), all);

@@ -50,8 +50,8 @@ public final class MachineWorkload implements Workload {
     this.machine = MachineServer.load(machine);
   }
 
-  private static SynodClient client(List<PeerAddress> nodes) {
-    return SynodClient.builder(TortureCluster.NAME).nodes(nodes)
+  private SynodClient client(List<PeerAddress> nodes) {
+    return SynodClient.builder(TortureCluster.NAME).transport(cluster.transport()).nodes(nodes)
         .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ANSWER)
             .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
         .build();

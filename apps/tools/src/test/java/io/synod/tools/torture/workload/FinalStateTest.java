@@ -45,7 +45,7 @@ class FinalStateTest {
   @Test
   void replicasWithDifferentDataHaveDifferentDigests() throws Exception {
     try (LocalCluster one = single("one"); LocalCluster other = single("other")) {
-      try (Session session = new JavaSession(TortureCluster.NAME, one.addresses(),
+      try (Session session = new JavaSession("netty", one.addresses(),
           io.synod.api.replication.ReadMode.LINEARIZABLE, TIMEOUT)) {
         assertThat(session.call("INCR", "counter-0")).isEqualTo(new Answer.Done(1L));
       }
