@@ -135,7 +135,7 @@ class TidyRulesTest {
     "api, io.synod.api",
     "modules/quorum, io.synod.quorum",
     "storage-plugins/file, io.synod.storage.file",
-    "transport-plugins/netty, io.synod.transport.netty",
+    "transport-plugins/shm, io.synod.transport.shm",
     "examples/embedding, io.synod.examples.embedding",
     "testkit/simulator, io.synod.testkit",
     "integration-tests, io.synod"
