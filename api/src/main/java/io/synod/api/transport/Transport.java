@@ -117,6 +117,7 @@ import java.util.Optional;
  *       line.
  *   <li>At the node, {@code tlsSession} of a link has the certificate of its client.
  *   <li>Unless both client and node have a trusted certificate, {@code connect} fails.
+ *   <li>The name of a node's host is not checked, also with the trust manager of an application.
  *   <li>With {@code synod.security = mixed}, a node exchanges messages with peers that have no
  *       keys, with mixed ones, and with those that require TLS.
  *   <li>With {@code synod.security = mixed}, a node serves clients with and without keys, and

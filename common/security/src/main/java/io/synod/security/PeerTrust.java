@@ -5,6 +5,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -32,6 +34,7 @@ class PeerTrust extends X509ExtendedTrustManager {
       @Override
       public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
           throws CertificateException {
+        engine.setSSLParameters(withoutHostName(engine.getSSLParameters()));
         extended.checkServerTrusted(chain, type, engine);
         requireNode(chain);
       }
@@ -45,10 +48,19 @@ class PeerTrust extends X509ExtendedTrustManager {
       @Override
       public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
           throws CertificateException {
+        if (socket instanceof SSLSocket tls) {
+          tls.setSSLParameters(withoutHostName(tls.getSSLParameters()));
+        }
         extended.checkServerTrusted(chain, type, socket);
         requireNode(chain);
       }
     };
+  }
+
+  /** Libraries such as gRPC ask for that check, but a certificate names a node and not its host. */
+  private static SSLParameters withoutHostName(SSLParameters parameters) {
+    parameters.setEndpointIdentificationAlgorithm("");
+    return parameters;
   }
 
   @Override

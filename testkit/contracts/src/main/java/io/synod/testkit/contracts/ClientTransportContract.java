@@ -183,6 +183,18 @@ public abstract class ClientTransportContract extends PluginContract {
     }
   }
 
+  @Test
+  @Expects("The name of a node's host is not checked, also with the trust manager of an"
+      + " application.")
+  void aClientWithItsOwnManagersChecksNoHostName(@TempDir Path keys) throws Exception {
+    KeyedTransports tls = keyed(keys);
+    try (TransportNode n2 = tls.start("n2");
+        ClientTransport user = tls.client("c", KryoCodec::new, tls.withManagers(USER))) {
+      linkTo(n2, user).send(new OpenSession(5));
+      assertThat(n2.nextClientEvent().message()).isEqualTo(new OpenSession(5));
+    }
+  }
+
   private KeyedTransports keyed(Path keys) throws GeneralSecurityException {
     return new KeyedTransports(
         tested(), settings(), keys, Authentication.TLS, Authentication.TLS_FOR_CLIENTS);

@@ -1,6 +1,8 @@
 package io.synod.testkit.contracts;
 
 import io.synod.security.Identity;
+import io.synod.security.TlsManagers;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +11,15 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
 import javax.security.auth.x500.X500Principal;
 
 /** Issues certificates for one test. It encodes them itself (RFC 5280), as the JDK cannot. */
@@ -44,9 +51,34 @@ final class ContractAuthority {
     Path keys = Files.createTempDirectory(parent, owner.name());
     Files.writeString(keys.resolve("ca.crt"), certificate + trusted.certificate);
     Files.writeString(keys.resolve("tls.key"), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    Files.writeString(keys.resolve("tls.crt"), signed(owner.name(), pair, der(SEQUENCE,
-        hex(ALTERNATIVE_NAMES), der(OCTETS, der(SEQUENCE, text(URI_NAME, owner.uri()))))));
+    Files.writeString(keys.resolve("tls.crt"), certificateOf(owner, pair));
     return keys;
+  }
+
+  /** The JDK's managers with a new certificate, which trust this authority. */
+  TlsManagers managers(Identity owner) throws GeneralSecurityException, IOException {
+    KeyPair pair = keyPair();
+    char[] password = {};
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, password);
+    store.setCertificateEntry("authority", parsed(certificate));
+    store.setKeyEntry(
+        "own", pair.getPrivate(), password, new Certificate[] {parsed(certificateOf(owner, pair))});
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(store, password);
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(store);
+    return TlsManagers.of(keys.getKeyManagers(), trust.getTrustManagers());
+  }
+
+  private static Certificate parsed(String pem) throws GeneralSecurityException {
+    return CertificateFactory.getInstance("X.509")
+        .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+  }
+
+  private String certificateOf(Identity owner, KeyPair pair) throws GeneralSecurityException {
+    return signed(owner.name(), pair, der(SEQUENCE,
+        hex(ALTERNATIVE_NAMES), der(OCTETS, der(SEQUENCE, text(URI_NAME, owner.uri())))));
   }
 
   private static KeyPair keyPair() throws GeneralSecurityException {

@@ -49,6 +49,11 @@ final class KeyedTransports extends ForwardingPlugin.TransportPlugin {
     return of(Identity.node(node)).with(SecuritySettings.SECURITY, "mixed");
   }
 
+  /** With the managers of the JDK, as an application gives them. */
+  Settings withManagers(Identity owner) throws GeneralSecurityException, IOException {
+    return trusted.managers(owner).addedTo(withoutKeys());
+  }
+
   Settings withoutKeys() {
     return given.with(SecuritySettings.KEYS, "");
   }
