@@ -56,6 +56,8 @@ public final class GrpcPlugin extends FramedTransportPlugin {
         .forAddress(new InetSocketAddress(at.address().host(), at.address().port()))
         .addService(ServerServiceDefinition.builder(SERVICE)
             .addMethod(FRAMES, (call, headers) -> accept(call, acceptor)).build())
+        .handshakeTimeout(at.timeout().toMillis(), TimeUnit.MILLISECONDS)
+        .maxConnectionIdle(at.timeout().toMillis(), TimeUnit.MILLISECONDS)
         .directExecutor();
     at.keys().ifPresent(keys -> builder.sslContext(tls(keys, false))
         .addTransportFilter(new ServerTransportFilter() {
@@ -95,7 +97,7 @@ public final class GrpcPlugin extends FramedTransportPlugin {
       @Override public void onMessage(byte[] frame) { receiver.onFrame(frame); }
       @Override public void onClose(Status status, Metadata trailers) {
         accepted.completeExceptionally(status.asException());
-        receiver.onClosed();
+        receiver.onFailed(status.asException());
       }
     }, new Metadata());
     call.request(Integer.MAX_VALUE);

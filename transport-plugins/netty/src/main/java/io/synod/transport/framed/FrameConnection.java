@@ -8,7 +8,8 @@ import javax.net.ssl.SSLSession;
 /**
  * One end of a connection of a {@link FramedTransportPlugin}. Frames must arrive whole, once and in
  * order until the connection ends. Synod numbers and checksums them, and closes a connection that
- * breaks this rule. It calls these methods on threads of its own, never on a node's loop.
+ * breaks this rule. It calls {@link #send} and {@link #close} on threads of its own, and the other
+ * methods on the thread that hands it the connection.
  */
 public interface FrameConnection {
   /** The size of the largest frame, in bytes. Synod splits larger messages. */
@@ -50,5 +51,8 @@ public interface FrameConnection {
 
     /** The connection has ended, for whatever reason. Further calls are ignored. */
     void onClosed();
+
+    /** The same with a cause. If TLS has refused this end, Synod then tells the operator why. */
+    void onFailed(Throwable cause);
   }
 }

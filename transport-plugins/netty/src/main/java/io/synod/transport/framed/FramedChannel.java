@@ -10,6 +10,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.DefaultChannelPromise;
 import io.netty.channel.EventLoop;
+import io.netty.handler.codec.DecoderException;
 import io.synod.transport.netty.Network;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 
 /**
  * A connection of a plugin as a stream of bytes for Netty. Frames may arrive on any thread, also
@@ -47,7 +49,8 @@ final class FramedChannel extends AbstractChannel implements FrameConnection.Rec
   private SocketAddress remote = UNKNOWN;
   private FrameSender sender;
   /** What is reported if the connection ends before its first frame. */
-  private Optional<Throwable> reasonForSilence;
+  private volatile Optional<Throwable> reasonForSilence;
+  private boolean hasRead;
 
   FramedChannel(Optional<Throwable> reasonForSilence) {
     super(null);
@@ -97,6 +100,14 @@ final class FramedChannel extends AbstractChannel implements FrameConnection.Rec
     arrive(END);
   }
 
+  @Override
+  public void onFailed(Throwable cause) {
+    if (PluginNetwork.telling(cause) instanceof SSLException tls) {
+      reasonForSilence = Optional.of(tls);
+    }
+    onClosed();
+  }
+
   private void arrive(byte[] frame) {
     arrived.add(frame);
     if (isReadScheduled.compareAndSet(false, true)) {
@@ -107,7 +118,7 @@ final class FramedChannel extends AbstractChannel implements FrameConnection.Rec
   /** What has arrived is still read after a broken connection, because it may say why. */
   private void onSendFailed(Throwable failure) {
     if (failure instanceof IOException) {
-      onClosed();
+      onFailed(failure);
     } else {
       onLoop(() -> fail(failure));
     }
@@ -138,11 +149,12 @@ final class FramedChannel extends AbstractChannel implements FrameConnection.Rec
 
   private void read(byte[] frame) {
     if (frame == END) {
-      reasonForSilence.ifPresent(this::fail);
+      // The handlers take a bare IOException for an ordinary end.
+      reasonForSilence.filter(any -> !hasRead).map(DecoderException::new).ifPresent(this::fail);
       unsafe().close(voidPromise());
       return;
     }
-    reasonForSilence = Optional.empty();
+    hasRead = true;
     arrivedBytes.addAndGet(-frame.length - BYTES_OF_A_PLACE);
     try {
       ByteBuffer content = frames.read(frame);

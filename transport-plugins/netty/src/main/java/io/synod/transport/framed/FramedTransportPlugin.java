@@ -14,6 +14,7 @@ import io.synod.transport.netty.NettyTransportPlugin;
 import io.synod.transport.netty.Network;
 import io.synod.transport.netty.NetworkTransports;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -45,6 +46,13 @@ public abstract class FramedTransportPlugin implements Plugins.TransportPlugin {
      */
     Optional<TransportKeys> keys();
 
+    /**
+     * For a connection and its TLS handshake together: {@code synod.transport.connect-timeout} plus
+     * {@code handshake-timeout}. Apply it on both sides, because Synod's own limits begin only when
+     * it has the connection.
+     */
+    Duration timeout();
+
     /** Those of the node or client, with the keys that {@link Plugin#settings} declares. */
     Settings settings();
   }
@@ -56,7 +64,7 @@ public abstract class FramedTransportPlugin implements Plugins.TransportPlugin {
 
     /**
      * Logs why a caller has got no connection, such as for a failed TLS handshake. Repetitions of
-     * one text are left out.
+     * one text are left out, so name the caller's host, but not its port.
      */
     void refused(String reason);
   }
@@ -70,7 +78,8 @@ public abstract class FramedTransportPlugin implements Plugins.TransportPlugin {
   public record Port(int number, AutoCloseable closer) {}
 
   /**
-   * Begins to listen; blocks until it does. Called once, on the thread that starts a node.
+   * Begins to listen; blocks until it does. Called once, on the thread that starts a node. If you
+   * have your own TLS but get no keys, close a connection that begins with TLS at once.
    *
    * @throws IOException if it cannot; the node does not start, and shows the reason
    */
@@ -78,8 +87,11 @@ public abstract class FramedTransportPlugin implements Plugins.TransportPlugin {
 
   /**
    * Opens a connection, and blocks until that and any TLS handshake have succeeded. Each call has a
-   * thread of its own. After {@code synod.transport.connect-timeout} plus {@code
-   * handshake-timeout}, Synod interrupts it, and closes a connection that it still returns.
+   * thread of its own. After {@link Endpoint#timeout}, Synod interrupts it, and closes a connection
+   * that it still returns. Sockets ignore an interrupt, so give them that time-out too.
+   *
+   * <p>If a call with keys fails, one without them follows, because the node may be in the mixed
+   * mode. That is no downgrade: Synod then runs TLS inside the frames.
    *
    * @param receiver gets the frames of this connection, and its end
    * @throws IOException if it fails; free its resources first. If a {@code ConnectException} is

@@ -15,6 +15,7 @@ import io.synod.transport.netty.Network;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -47,8 +47,8 @@ final class PluginNetwork implements Network {
   private final ExecutorService senders;
   private final AtomicReference<Port> port = new AtomicReference<>();
 
-  private record Place(PeerAddress address, Optional<TransportKeys> keys, Settings settings)
-      implements Endpoint {}
+  private record Place(PeerAddress address, Optional<TransportKeys> keys, Settings settings,
+      Duration timeout) implements Endpoint {}
 
   PluginNetwork(
       FramedTransportPlugin plugin, Settings settings, String name, Consumer<String> warnings) {
@@ -74,7 +74,7 @@ final class PluginNetwork implements Network {
   @Override
   public int listen(PeerAddress address, Optional<TransportKeys> keys, EventLoops loops,
       Consumer<Channel> accepted) throws IOException {
-    port.set(plugin.listen(new Place(address, keys, settings), new Acceptor() {
+    port.set(plugin.listen(place(address, keys), new Acceptor() {
       @Override
       public FrameConnection.Receiver accept(FrameConnection connection) {
         FramedChannel channel = new FramedChannel(Optional.empty());
@@ -95,14 +95,37 @@ final class PluginNetwork implements Network {
     return port.get().number();
   }
 
+  /**
+   * A node in the mixed mode listens without the plugin's TLS. So a caller with keys tries both,
+   * which is safe because Synod secures each connection that the plugin has not.
+   */
   @Override
   public void connect(PeerAddress address, Attempt attempt, Optional<TransportKeys> keys,
       EventLoop loop, Consumer<Channel> handlers, BiConsumer<Channel, Throwable> then) {
-    CompletableFuture<FramedChannel> made = new CompletableFuture<>();
+    dial(place(address, keys), Optional.empty(), loop, handlers, (channel, first) -> {
+      if (first == null || keys.isEmpty() || Network.isRefusal(first)
+          || first instanceof UnknownHostException || loop.isShuttingDown()) {
+        then.accept(channel, first);
+      } else {
+        dial(place(address, Optional.empty()), Optional.of(first), loop, handlers,
+            (plain, second) -> then.accept(plain, second == null ? null : first));
+      }
+    });
+  }
+
+  private Place place(PeerAddress address, Optional<TransportKeys> keys) {
+    return new Place(address, keys, settings, settings.get(NettySettings.CONNECT_TIMEOUT)
+        .plus(settings.get(NettySettings.HANDSHAKE_TIMEOUT)));
+  }
+
+  private void dial(Place place, Optional<Throwable> earlierFailure, EventLoop loop,
+      Consumer<Channel> handlers, BiConsumer<Channel, Throwable> then) {
+    CompletableFuture<Void> made = new CompletableFuture<>();
     Future<?> call = dialers.submit(() -> {
       try {
-        FramedChannel channel = dial(address, keys, () -> made.isDone() || dialers.isShutdown());
-        if (made.complete(channel)) {
+        FramedChannel channel = new FramedChannel(earlierFailure);
+        channel.attach(plugin.connect(place, channel), place.keys().isPresent(), senders);
+        if (made.complete(null)) {
           channel.register(loop, handlers, () -> then.accept(channel, null));
         } else {
           channel.doClose();
@@ -113,15 +136,14 @@ final class PluginNetwork implements Network {
         made.completeExceptionally(new IOException(e.toString(), e));
       }
     });
-    long millis = settings.get(NettySettings.CONNECT_TIMEOUT)
-        .plus(settings.get(NettySettings.HANDSHAKE_TIMEOUT)).toMillis();
+    long millis = place.timeout().toMillis();
     Future<?> limit = loop.schedule(() -> {
       if (made.completeExceptionally(new TimeoutException("no answer within " + millis + "ms"))) {
         call.cancel(true);
       }
     }, millis, TimeUnit.MILLISECONDS);
     // A loop that has ended rejects this, and then no caller waits for the result.
-    made.whenCompleteAsync((channel, failure) -> {
+    made.whenCompleteAsync((done, failure) -> {
       limit.cancel(false);
       if (failure != null) {
         then.accept(null, failure);
@@ -129,41 +151,15 @@ final class PluginNetwork implements Network {
     }, loop);
   }
 
-  /**
-   * A node in the mixed mode listens without the plugin's TLS. So a caller with keys tries both,
-   * which is safe because Synod secures each connection that the plugin has not.
-   */
-  private FramedChannel dial(PeerAddress address, Optional<TransportKeys> keys,
-      BooleanSupplier isGivenUp) throws IOException, InterruptedException {
-    try {
-      return open(new Place(address, keys, settings), Optional.empty());
-    } catch (IOException first) {
-      Throwable reason = telling(first);
-      if (keys.isEmpty() || Network.isRefusal(reason) || reason instanceof UnknownHostException
-          || isGivenUp.getAsBoolean()) {
-        throw first;
-      }
-      try {
-        return open(new Place(address, Optional.empty(), settings), Optional.of(reason));
-      } catch (IOException second) {
-        first.addSuppressed(second);
-        throw first;
-      }
-    }
-  }
-
-  private FramedChannel open(Place place, Optional<Throwable> earlierFailure)
-      throws IOException, InterruptedException {
-    FramedChannel channel = new FramedChannel(earlierFailure);
-    channel.attach(plugin.connect(place, channel), place.keys().isPresent(), senders);
-    return channel;
-  }
-
   /** Libraries wrap the exceptions by which the transport tells failures apart. */
-  private static Throwable telling(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
-        .filter(cause -> cause instanceof ConnectException || cause instanceof SSLException
-            || cause instanceof UnknownHostException).findFirst().orElse(failure);
+  static Throwable telling(Throwable failure) {
+    Throwable found = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES).filter(cause -> cause instanceof ConnectException
+            || cause instanceof SSLException || cause instanceof UnknownHostException)
+        .findFirst().orElse(failure);
+    // Each copy of Netty has such a ConnectException, which says nothing about the other process.
+    return found.getClass().getSimpleName().equals("ConnectTimeoutException")
+        ? new TimeoutException(found.getMessage()) : found;
   }
 
   @Override

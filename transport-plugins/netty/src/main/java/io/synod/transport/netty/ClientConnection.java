@@ -36,7 +36,8 @@ final class ClientConnection implements OutboundConnection.Caller {
   private long partNanos = System.nanoTime();
   private long aliveNanos = partNanos;
   private String fault = "the connection was closed during the handshake. A node does this if it"
-      + " has too many connections, or if it runs " + OldHandshake.RELEASE
+      + " has too many connections, if the TLS of its transport refuses this client, or if it runs "
+      + OldHandshake.RELEASE
       + ", which cannot talk to " + Release.current();
 
   ClientConnection(

@@ -2,13 +2,25 @@ package io.synod.transport.framed;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 
-/** The simplest transport: blocking sockets, with no line for TLS. */
+/** The simplest transport: blocking sockets. It leaves TLS to Synod, unless a subclass adds it. */
 class SocketsPlugin extends FramedTransportPlugin {
+  ServerSocket newPort(Endpoint at) throws IOException {
+    return new ServerSocket();
+  }
+
+  Socket newSocket(Endpoint to) throws IOException {
+    return new Socket();
+  }
+
   @Override
   public String name() {
     return "sockets";
@@ -21,14 +33,17 @@ class SocketsPlugin extends FramedTransportPlugin {
 
   @Override
   protected Port listen(Endpoint at, Acceptor acceptor) throws IOException {
-    ServerSocket port =
-        new ServerSocket(at.address().port(), 0, InetAddress.getByName(at.address().host()));
+    ServerSocket port = newPort(at);
+    port.bind(new InetSocketAddress(at.address().host(), at.address().port()));
     Thread accepting = start(() -> {
       while (true) {
-        Line line = new Line(port.accept());
-        line.passTo(acceptor.accept(line));
+        Socket socket = port.accept();
+        start(() -> {
+          Line line = Line.of(socket);
+          line.passTo(acceptor.accept(line));
+        }, failure -> acceptor.refused(failure.toString()));
       }
-    }, () -> { });
+    }, closed -> { });
     return new Port(port.getLocalPort(), () -> {
       port.close();
       accepting.join();
@@ -38,7 +53,9 @@ class SocketsPlugin extends FramedTransportPlugin {
   @Override
   protected FrameConnection connect(Endpoint to, FrameConnection.Receiver receiver)
       throws IOException, InterruptedException {
-    Line line = new Line(new Socket(to.address().host(), to.address().port()));
+    Socket socket = newSocket(to);
+    socket.connect(new InetSocketAddress(to.address().host(), to.address().port()));
+    Line line = Line.of(socket);
     line.passTo(receiver);
     return line;
   }
@@ -47,12 +64,12 @@ class SocketsPlugin extends FramedTransportPlugin {
     void run() throws IOException;
   }
 
-  private static Thread start(Loop untilClosed, Runnable then) {
+  private static Thread start(Loop untilClosed, Consumer<IOException> then) {
     Thread thread = new Thread(() -> {
       try {
         untilClosed.run();
       } catch (IOException e) {
-        then.run();
+        then.accept(e);
       }
     });
     thread.setDaemon(true);
@@ -61,22 +78,38 @@ class SocketsPlugin extends FramedTransportPlugin {
   }
 
   private record Line(Socket socket) implements FrameConnection {
+    static Line of(Socket socket) throws IOException {
+      if (socket instanceof SSLSocket tls) {
+        tls.startHandshake(); // closes the socket if it fails
+      }
+      return new Line(socket);
+    }
+
     void passTo(Receiver receiver) {
       start(() -> {
         socket.setTcpNoDelay(true);
         DataInputStream in = new DataInputStream(socket.getInputStream());
         while (true) {
-          byte[] frame = new byte[in.readUnsignedShort()];
+          int length = in.readInt();
+          if (length < 0 || length > MAX_FRAME_BYTES) {
+            throw new IOException("no frame has " + length + " bytes");
+          }
+          byte[] frame = new byte[length];
           in.readFully(frame);
           receiver.onFrame(frame);
         }
-      }, receiver::onClosed);
+      }, receiver::onFailed);
     }
 
     @Override
     public void send(byte[] frame) throws IOException {
-      socket.getOutputStream().write(ByteBuffer.allocate(Short.BYTES + frame.length)
-          .putShort((short) frame.length).put(frame).array());
+      socket.getOutputStream().write(ByteBuffer.allocate(Integer.BYTES + frame.length)
+          .putInt(frame.length).put(frame).array());
+    }
+
+    @Override
+    public Optional<SSLSession> tlsSession() {
+      return socket instanceof SSLSocket tls ? Optional.of(tls.getSession()) : Optional.empty();
     }
 
     @Override
