@@ -3,7 +3,6 @@ package io.synod.testkit.contracts;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.PluginServices;
-import io.synod.api.effect.Timers;
 import io.synod.api.event.AcceptorEvent;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
@@ -24,11 +23,8 @@ import io.synod.node.plugin.PluginHost;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Random;
 
 /** One acceptor that records everything it does, with a journal to restart it from. */
@@ -47,9 +43,8 @@ final class AcceptorHarness {
   private final Settings settings;
   private final List<DurableRecord> journal = new ArrayList<>();
   private final List<Answer> answers = new ArrayList<>();
-  private final Queue<Due> timers = new PriorityQueue<>(Comparator.comparingLong(Due::at));
+  private final VirtualTime time = new VirtualTime();
   private final List<AcceptorEvent> events = new ArrayList<>();
-  private long now;
   /** The length of the journal that the running task has waited for. */
   private int forced;
   private ConfigurationSource configurations;
@@ -61,8 +56,6 @@ final class AcceptorHarness {
    */
   record Answer(NodeId to, Reply reply, int journal, boolean waited) {}
 
-  private record Due(long at, Runnable task) {}
-
   AcceptorHarness(Plugins.Register plugin, Settings settings) {
     this.plugin = plugin;
     this.settings = settings;
@@ -72,8 +65,8 @@ final class AcceptorHarness {
   private void start() {
     plugins = new PluginHost();
     NodeContext context = new NodeContext(SELF, STORE, THREE, new Recorder(),
-        new Time(), this::after, new Random(1), line -> {}, settings);
-    timers.clear();
+        new Time(), time::after, new Random(1), line -> {}, settings);
+    time.cancelAll();
     configurations = new LogReconfigPlugin().create(context);
     acceptor = plugin.acceptor(context, configurations);
     acceptor.onEvent(events::add);
@@ -84,7 +77,7 @@ final class AcceptorHarness {
   /** Restarts the acceptor from its journal, as the first store of its id. */
   void restart() {
     restartAtOnce();
-    now += LEASES_END;
+    time.moveTo(now() + LEASES_END);
     runTimers(0);
   }
 
@@ -106,24 +99,17 @@ final class AcceptorHarness {
     plugins.checkpointed();
   }
 
-  private Timers.Timer after(long delay, Runnable task) {
-    Due due = new Due(now + delay, task);
-    timers.add(due);
-    return () -> timers.remove(due);
-  }
-
   /** An acceptor may collect its answers for a while. */
   private void runTimers(long patience) {
-    long end = now + patience;
-    for (int i = 0; i < MAX_TIMERS && !timers.isEmpty()
-        && timers.peek().at() <= (answers.isEmpty() ? end : now); i++) {
-      now = Math.max(now, timers.peek().at());
-      timers.remove().task().run();
+    long end = now() + patience;
+    int left = MAX_TIMERS;
+    while (left > 0 && time.runNext(answers.isEmpty() ? end : now())) {
+      left--;
     }
   }
 
   long now() {
-    return now;
+    return time.now();
   }
 
   List<AcceptorEvent> events() {
@@ -193,7 +179,7 @@ final class AcceptorHarness {
   private final class Time implements Clock {
     @Override
     public long nanos() {
-      return now;
+      return time.now();
     }
 
     @Override

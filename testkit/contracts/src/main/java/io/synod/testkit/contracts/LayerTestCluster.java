@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -41,11 +40,9 @@ final class LayerTestCluster<N extends LayerNode> {
   private final Configuration initial;
   private final Map<NodeId, N> nodes = new LinkedHashMap<>();
   private final List<Sent> inFlight = new ArrayList<>();
-  private final PriorityQueue<Due> due = new PriorityQueue<>();
+  private final VirtualTime time = new VirtualTime();
   private Predicate<Sent> held = sent -> false;
   private Predicate<Sent> lost = sent -> false;
-  private long now;
-  private long order;
 
   /** A message that was sent and not yet delivered. */
   record Sent(NodeId from, NodeId to, Message message) {
@@ -55,14 +52,6 @@ final class LayerTestCluster<N extends LayerNode> {
 
     boolean touches(NodeId id) {
       return remote() && (from.equals(id) || to.equals(id));
-    }
-  }
-
-  private record Due(long at, long order, LayerNode node, int run, Runnable task)
-      implements Comparable<Due> {
-    @Override
-    public int compareTo(Due other) {
-      return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
     }
   }
 
@@ -112,7 +101,7 @@ final class LayerTestCluster<N extends LayerNode> {
   }
 
   long now() {
-    return now;
+    return time.now();
   }
 
   void send(Sent sent) {
@@ -122,9 +111,12 @@ final class LayerTestCluster<N extends LayerNode> {
   }
 
   Timer after(LayerNode node, long delayNanos, Runnable task) {
-    Due entry = new Due(now + delayNanos, order++, node, node.run(), task);
-    due.add(entry);
-    return () -> due.remove(entry);
+    int run = node.run();
+    return time.after(delayNanos, () -> {
+      if (node.run() == run) {
+        node.turn(task);
+      }
+    });
   }
 
   List<Sent> inFlight() {
@@ -177,12 +169,12 @@ final class LayerTestCluster<N extends LayerNode> {
    * Lets time pass and executes all timers that are due; before each, all messages are delivered.
    */
   void pass(long millis) {
-    long end = now + millis * MS;
+    long end = time.now() + millis * MS;
     run();
-    while (fireNext(end)) {
+    while (time.runNext(end)) {
       run();
     }
-    now = end;
+    time.moveTo(end);
   }
 
   /** Gives the processes time to do all that they can. */
@@ -197,27 +189,14 @@ final class LayerTestCluster<N extends LayerNode> {
     }
   }
 
-  private boolean fireNext(long end) {
-    Due next = due.peek();
-    if (next == null || next.at > end) {
-      return false;
-    }
-    due.remove(next);
-    now = Math.max(now, next.at);
-    if (next.node.run() == next.run) {
-      next.node.turn(next.task);
-    }
-    return true;
-  }
-
   /** Delivers, duplicates or loses one message, or lets time pass, at random. */
   void adversary(Random dice) {
     if (inFlight.isEmpty() || dice.nextInt(30) == 0) {
-      long end = now + dice.nextInt(200) * MS;
-      while (fireNext(end)) {
+      long end = time.now() + dice.nextInt(200) * MS;
+      while (time.runNext(end)) {
         // Messages stay undelivered in the meantime.
       }
-      now = end;
+      time.moveTo(end);
       return;
     }
     Collections.swap(inFlight, dice.nextInt(inFlight.size()), inFlight.size() - 1);

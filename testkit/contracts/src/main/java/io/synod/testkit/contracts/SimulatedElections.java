@@ -30,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -58,10 +57,8 @@ final class SimulatedElections {
   private final Settings settings;
   private final Configuration configuration;
   private final Map<NodeId, Process> processes = new LinkedHashMap<>();
-  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  private final VirtualTime clock = new VirtualTime();
   private final Set<String> cutLinks = new LinkedHashSet<>();
-  private long now;
-  private long eventCount;
   private double loss;
   private int slowestMs = 2;
 
@@ -103,7 +100,7 @@ final class SimulatedElections {
 
   /** Pauses the process; its messages wait. */
   void stall(String id, long millis) {
-    process(id).stalledUntil = now + millis * MS;
+    process(id).stalledUntil = clock.now() + millis * MS;
   }
 
   void cut(String from, String to) {
@@ -137,17 +134,14 @@ final class SimulatedElections {
    * hold in time.
    */
   long runUntil(long millis, Predicate<SimulatedElections> holds) {
-    long began = now;
-    long end = now + millis * MS;
-    while (!events.isEmpty() && events.peek().at <= end) {
-      Event event = events.poll();
-      now = Math.max(now, event.at);
-      event.task.run();
+    long began = clock.now();
+    long end = clock.now() + millis * MS;
+    while (clock.runNext(end)) {
       if (holds.test(this)) {
-        return (now - began) / MS;
+        return (clock.now() - began) / MS;
       }
     }
-    now = end;
+    clock.moveTo(end);
     return -1;
   }
 
@@ -216,18 +210,7 @@ final class SimulatedElections {
     return processes.get(NodeId.of(id));
   }
 
-  private void at(long time, Runnable task) {
-    events.add(new Event(time, eventCount++, task));
-  }
-
   private record Sent(NodeId to, ElectionMessage message) {}
-
-  private record Event(long at, long order, Runnable task) implements Comparable<Event> {
-    @Override
-    public int compareTo(Event other) {
-      return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
-    }
-  }
 
   /** One process with its restarts. Timers and messages of an earlier run have no effect. */
   private final class Process implements Effects, Timers, Clock {
@@ -269,11 +252,11 @@ final class SimulatedElections {
 
     private void later(long time, Runnable task) {
       int scheduledIn = run;
-      at(time, () -> {
+      clock.at(time, () -> {
         if (run != scheduledIn || election == null) {
           return;
         }
-        if (now < stalledUntil) {
+        if (clock.now() < stalledUntil) {
           later(stalledUntil, task);
         } else {
           task.run();
@@ -291,14 +274,14 @@ final class SimulatedElections {
         return;
       }
       long delay = MS / 5 + (long) (random.nextDouble() * slowestMs * MS);
-      long arrival = now + delay;
+      long arrival = clock.now() + delay;
       if (loss == 0) {
         arrival = Math.max(arrival, arrivals.getOrDefault(to, 0L));
         arrivals.put(to, arrival);
       }
-      at(arrival, () -> {
+      clock.at(arrival, () -> {
         if (!cutLinks.contains(id + ">" + to) && receiver.election != null) {
-          receiver.later(now, () -> receiver.hear(id, message));
+          receiver.later(clock.now(), () -> receiver.hear(id, message));
         }
       });
     }
@@ -315,7 +298,7 @@ final class SimulatedElections {
     @Override
     public Timer after(long delayNanos, Runnable task) {
       boolean[] cancelled = {false};
-      later(now + delayNanos, () -> {
+      later(clock.now() + delayNanos, () -> {
         if (!cancelled[0]) {
           task.run();
         }
@@ -325,7 +308,7 @@ final class SimulatedElections {
 
     @Override
     public long nanos() {
-      return clockOrigin + now;
+      return clockOrigin + clock.now();
     }
 
     @Override
@@ -339,7 +322,7 @@ final class SimulatedElections {
         throw new AssertionError("an election stores only records of its plugin, not " + record);
       }
       stores = true;
-      later(now + FORCE_NANOS, () -> forced.add(record));
+      later(clock.now() + FORCE_NANOS, () -> forced.add(record));
     }
 
     @Override
@@ -347,7 +330,7 @@ final class SimulatedElections {
       if (!(message instanceof PluginMessage)) {
         throw new AssertionError("heartbeats must not wait for the disk");
       }
-      later(now + FORCE_NANOS, () -> sendNow(to, message));
+      later(clock.now() + FORCE_NANOS, () -> sendNow(to, message));
     }
 
     @Override
@@ -355,7 +338,7 @@ final class SimulatedElections {
       if (!stores) {
         throw new AssertionError("an election that stores nothing must not wait for the disk");
       }
-      later(now + FORCE_NANOS, then);
+      later(clock.now() + FORCE_NANOS, then);
     }
 
     @Override
