@@ -4,8 +4,6 @@ import io.synod.api.message.Message;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.reconfig.CompareAndSetRegister;
-import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
@@ -29,15 +27,12 @@ import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
-import io.synod.testkit.simulator.PassiveAcceptorDriver;
-import io.synod.testkit.simulator.PassiveProxies;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.machine.MachineWithFiles;
-import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.Failures;
-import io.synod.testkit.simulator.node.GatewayLoop;
+import io.synod.testkit.simulator.node.ReplicaRun;
 import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.node.SnapshotDriver;
@@ -45,7 +40,6 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SimulatedClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +70,9 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   /** These are null until its first turn. */
   private ReplicaRecords records;
 
-  private SimulatedEffects effects;
+  private ReplicaRun own;
   private SimulatedReplica node;
   private NodeProcess process;
-  private SnapshotDriver snapshots;
-  private PassiveAcceptorDriver passives;
   private ClientGateway gateway;
 
   RunningReplica(HostWorld world, RunningHost host, ReplicaPlan plan) {
@@ -112,7 +104,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   private void boot() throws IOException {
     records = new ReplicaRecords(host.storage().view(plan.copy().number(), stored.journal()));
-    effects = new SimulatedEffects(run, records, world.codec, group.observer(), this);
+    own = new ReplicaRun(run, records, world.codec, group.observer(), this, loop::post);
     AlteredParts parts = AlteredParts.of(variant, inputs(),
         sound -> world.alteration.replica(world.options.alteration().apply(sound), plan))
         .observed();
@@ -130,16 +122,16 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       }
     });
     node = SimulatedReplica.of(variant, parts, Surroundings.none().with(network).with(heap())
-        .with(effects.readJournal(task -> world.simulator.after(
+        .with(own.effects().readJournal(task -> world.simulator.after(
             host.disk().main().background(0), () -> loop.post(task))))
         .with(new InHost(plan.level(), host.comparisons(), replica.forNode()))
         .with(machine.map(user -> host.machine().speed().runner(loop::post, user::calls))
             .orElse(MachineRunner.AT_ONCE)));
     process = parts.finished(node);
-    gateway = GatewayLoop.gateway(
-        node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
-    records.replay(this::recover);
-    snapshots.replayed();
+    own.runs(process);
+    gateway = own.serveClients(node, world.simulator);
+    records.replay(bytes -> own.recover(records.appended(), bytes));
+    own.snapshots().replayed();
     process.start(plan.fresh());
     if (!plan.fresh()) {
       restart = Optional.of(
@@ -161,7 +153,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private NodeInputs inputs() throws IOException {
     EventSimulator simulator = world.simulator;
     NodeContext context = new NodeContext(run.node(), run.incarnation(),
-        world.shapes.initial(plan.group()), effects, clock, replica.timers(),
+        world.shapes.initial(plan.group()), own.effects(), clock, replica.timers(),
         simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
         variant.settings());
     SnapshotDriver.Site site = new SnapshotDriver.Site(stored.snapshots(),
@@ -170,30 +162,18 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         host.machine().logMemory(group.variant().settings(), run.number()));
     StateMachine state = plan.master().orElseGet(machine::orElseThrow);
     if (group.onDisk().isPresent()) {
-      DiskParts parts = group.onDisk().get();
-      DiskStateMachine files =
-          parts.machine().apply(new MachineWithFiles(machine.orElseThrow(), () -> false));
-      snapshots = SnapshotDriver.onDisk(site, parts.volume(), files);
-      state = files;
+      state = own.openFiles(
+          site, group.onDisk().get(), new MachineWithFiles(machine.orElseThrow(), () -> false));
     } else {
-      snapshots = SnapshotDriver.inHeap(site);
+      own.openSnapshots(site);
     }
-    CompareAndSetRegister master = group.watched(replica.register(plan.group().id()));
-    passives = PassiveProxies.create(group.passives(), run, loop::runs, (from, message) ->
-        loop.post(() -> {
-          received(from, message);
-          process.onMessage(from, message);
-        }));
-    return new NodeInputs(run, context, snapshots, state, group.observer(), master, passives);
+    return own.inputs(context, state, group.watched(replica.register(plan.group().id())),
+        group.passives(), loop::runs);
   }
 
   private void snapshotCrashPoint() {
     host.housekeeping();
     host.crashPoint();
-  }
-
-  private void recover(ByteBuffer bytes) {
-    process.recover(effects.recovered(records.appended(), bytes));
   }
 
   private void turn(Runnable tasks) {
@@ -202,8 +182,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         replica.beginTurn();
         tasks.run();
         if (loop.runs()) {
-          effects.endTurn(replica);
-          gateway.sendReplies();
+          own.endTurn(replica);
           restart.ifPresent(watch -> watch.endOfTurn(process, replica::willAnswer));
           if (process.votes()) {
             world.host(host.name()).votesIn(group);
@@ -238,7 +217,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   @Override
   public void leave(NodeId to, Message message) {
-    PassiveProxies.send(passives, to, message);
+    own.sendToPassive(to, message);
     replica.address(to, message).ifPresent(out -> {
       if (out.host().equals(host.name())) { // it does not pass the network
         host.replica(out.to()).ifPresent(peer -> peer.received(run.node(), message));
@@ -249,8 +228,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   @Override
   public void durable(long position) {
-    if (loop.runs() && effects.onDisk(position)) {
-      loop.post(effects::release);
+    if (loop.runs()) {
+      own.durable(position);
     }
   }
 

@@ -10,8 +10,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.node.NodeCore;
@@ -20,15 +20,12 @@ import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
-import io.synod.serving.gateway.ClientGateway;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
-import io.synod.testkit.simulator.PassiveAcceptorDriver;
-import io.synod.testkit.simulator.PassiveProxies;
 import io.synod.testkit.simulator.disk.CorruptionFoundException;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.machine.BrokenCommand;
@@ -46,6 +43,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -65,13 +63,10 @@ public final class SimulatedNode extends SimulatedMachine
   private final Observer observer;
   private final NodeLoop loop;
   private final SeededRandom pace;
-  private SimulatedEffects effects;
+  private ReplicaRun replica;
   private NodeProcess process;
   private SimulatedTransport transport;
-  private PassiveAcceptorDriver passiveDriver;
   private CheckedStateMachine machine;
-  private SnapshotDriver snapshots;
-  private Optional<ClientGateway> gateway = Optional.empty();
   private Optional<ClientPort> clientPort = Optional.empty();
   private NodeRun nodeRun;
   private NodeRun firstRun;
@@ -196,34 +191,31 @@ public final class SimulatedNode extends SimulatedMachine
     simulator.trace(TraceHash.mix(starts, index()));
     network.restarted(index());
     observer.started(nodeRun);
-    effects = new SimulatedEffects(nodeRun, disk, spec.codec(), observer, this);
+    replica = new ReplicaRun(nodeRun, disk, spec.codec(), observer, this, this::event);
     machine = spec.machines().apply(nodeRun);
     loop.endPause();
-    NodeInputs inputs = inputs();
+    replica.openSnapshots(site(nodeRun)); // also needed if the files do not open
+    StateMachine state = machine;
     Optional<IOException> unopened = Optional.empty();
     try {
-      inputs = onDisk.isPresent() ? withFiles(inputs, onDisk.get()) : inputs;
+      state = onDisk.isEmpty() ? machine : replica.openFiles(
+          site(nodeRun), onDisk.get(), new MachineWithFiles(machine, () -> stateFails));
     } catch (IOException e) {
       unopened = Optional.of(e);
     }
     listen();
-    process = create(other == null ? spec.processes() : other.processes(), inputs);
-    openClientPort();
-    effects.crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
+    process = create(other == null ? spec.processes() : other.processes(), inputs(state));
+    replica.runs(process);
+    if (process instanceof SimulatedReplica.Altered node) {
+      clientPort = Optional.of(new ClientPort(replica.serveClients(node.replica(), simulator)));
+    }
+    effects().crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
     startStepsToCrash = -1;
     starting = true;
     hasStoredSettings = false;
     unopened.ifPresentOrElse(
         e -> failed(new UncheckedIOException(e)), () -> loop.run(() -> takePart(fresh)));
     starting = false;
-  }
-
-  private void openClientPort() {
-    if (process instanceof SimulatedReplica.Altered node) {
-      gateway = Optional.of(GatewayLoop.gateway(
-          node.replica(), node.machine(), this::event, simulator.stream("gateway " + nodeRun)));
-      clientPort = gateway.map(ClientPort::new);
-    }
   }
 
   /** Empty if it is down, or has no log. */
@@ -240,7 +232,7 @@ public final class SimulatedNode extends SimulatedMachine
     if (factory instanceof SimulatedReplica.Composer composer) {
       return composer.create(inputs, Surroundings.none().with(transport)
           .with(speed().runner(task -> later(inputs.run(), 0, task), machine::calls))
-          .with(effects.readJournal(task -> later(inputs.run(), disk.background(0), task))));
+          .with(effects().readJournal(task -> later(inputs.run(), disk.background(0), task))));
     }
     transport.reach(spec.ids().stream().collect(Collectors.toMap(peer -> peer, Addresses::of)));
     return factory.create(inputs);
@@ -261,7 +253,7 @@ public final class SimulatedNode extends SimulatedMachine
   }
 
   SnapshotDriver snapshots() {
-    return snapshots;
+    return replica.snapshots();
   }
 
   public SimulatedTransport transport() {
@@ -272,7 +264,7 @@ public final class SimulatedNode extends SimulatedMachine
     try {
       long[] position = {disk.oldest()};
       disk.replay(bytes -> recover(position[0]++, bytes));
-      snapshots.replayed();
+      snapshots().replayed();
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
     }
@@ -289,7 +281,7 @@ public final class SimulatedNode extends SimulatedMachine
     try {
       process.start(fresh);
     } catch (StoreRefusedException refused) {
-      if (!effects.hasPersisted()) {
+      if (!effects().hasPersisted()) {
         crash();
         return;
       }
@@ -299,12 +291,9 @@ public final class SimulatedNode extends SimulatedMachine
         "it has written to its store");
   }
 
-  private NodeInputs inputs() {
+  private NodeInputs inputs(StateMachine state) {
     NodeRun own = nodeRun;
-    passiveDriver = PassiveProxies.create(
-        spec.passives(), own, () -> own == nodeRun && process != null,
-        (from, message) -> event(() -> take(from, message)));
-    snapshots = SnapshotDriver.inHeap(site(own));
+    BooleanSupplier isAlive = () -> own == nodeRun && process != null;
     Configuration initial =
         file == null ? spec.initialConfiguration() : file.eraZero(spec.initialConfiguration());
     Settings settings = (file == null ? spec.settings() : file.settings())
@@ -314,20 +303,12 @@ public final class SimulatedNode extends SimulatedMachine
       initial = OtherFile.eraZeroWithoutList(id(), initial);
       settings = settings.with(ChangeSettings.BOOTSTRAP, false);
     }
-    SimulatedTimers timers = new SimulatedTimers(
-        simulator, clock(), () -> own == nodeRun && process != null, this::timerFired);
+    SimulatedTimers timers = new SimulatedTimers(simulator, clock(), isAlive, this::timerFired);
     NodeContext context = new NodeContext(
-        id(), own.incarnation(), initial, effects, clock(), timers,
+        id(), own.incarnation(), initial, effects(), clock(), timers,
         simulator.stream("node " + id() + " start " + starts), line -> {}, settings);
-    return new NodeInputs(own, context, snapshots, machine, observer,
-        spec.master().cell((delay, turn) -> later(own, delay, turn)), passiveDriver);
-  }
-
-  private NodeInputs withFiles(NodeInputs plain, DiskParts parts) throws IOException {
-    DiskStateMachine state = parts.machine().apply(new MachineWithFiles(machine, () -> stateFails));
-    snapshots = SnapshotDriver.onDisk(site(plain.run()), parts.volume(), state);
-    return new NodeInputs(plain.run(), plain.context(), snapshots, state, observer, plain.master(),
-        plain.passives());
+    return replica.inputs(context, state,
+        spec.master().cell((delay, turn) -> later(own, delay, turn)), spec.passives(), isAlive);
   }
 
   private SnapshotDriver.Site site(NodeRun own) {
@@ -337,11 +318,10 @@ public final class SimulatedNode extends SimulatedMachine
   }
 
   private void recover(long position, ByteBuffer bytes) {
-    effects.crashPoint();
-    DurableRecord record = effects.recovered(position, bytes);
+    effects().crashPoint();
+    DurableRecord record = replica.recover(position, bytes);
     hasStoredSettings |= record instanceof DurableRecord.StoredSetting setting
         && setting.key().equals(Slot.RECONFIG.key());
-    process.recover(record);
   }
 
   DurableRecord decodeRecord(ByteBuffer bytes) {
@@ -363,12 +343,12 @@ public final class SimulatedNode extends SimulatedMachine
 
   /** The effects of the current run, in which a crash can be planned. */
   public SimulatedEffects effects() {
-    return effects;
+    return replica.effects();
   }
 
   @Override
   public void crashAfter(int steps) {
-    effects.crashAfter(steps);
+    effects().crashAfter(steps);
   }
 
   @Override
@@ -421,7 +401,7 @@ public final class SimulatedNode extends SimulatedMachine
     snapshotStepsToCrash = -1;
     stateFails = false;
     if (process != null) {
-      effects.crashAfter(-1);
+      effects().crashAfter(-1);
       simulator.after(0, loop::drain);
     }
   }
@@ -433,7 +413,7 @@ public final class SimulatedNode extends SimulatedMachine
           spec.ids().indexOf(from), index(), Labeled.contentOf(network.decode(bytes)), "down");
       return;
     }
-    event(() -> take(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
+    event(() -> replica.take(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
   }
 
   /** The oracles of this cluster must not take these bytes for those of a peer. */
@@ -450,11 +430,6 @@ public final class SimulatedNode extends SimulatedMachine
   /** The connections with that peer have closed, and a new one was refused. */
   public void refusedBy(NodeId peer) {
     event(() -> process.onDown(peer));
-  }
-
-  private void take(NodeId from, Message message) {
-    observer.received(nodeRun, from, Labeled.contentOf(message));
-    process.onMessage(from, message);
   }
 
   /** Runs {@code event} as a turn, at once or as soon as the node is free. */
@@ -524,8 +499,7 @@ public final class SimulatedNode extends SimulatedMachine
       return;
     }
     try {
-      effects.endTurn(process);
-      gateway.ifPresent(ClientGateway::sendReplies);
+      replica.endTurn(process);
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
     }
@@ -536,7 +510,7 @@ public final class SimulatedNode extends SimulatedMachine
     if (spec.ids().contains(to) || transport.addressOf(to).isPresent()) {
       transmit(to, message, false);
     } else {
-      PassiveProxies.send(passiveDriver, to, message);
+      replica.sendToPassive(to, message);
     }
   }
 
@@ -567,11 +541,7 @@ public final class SimulatedNode extends SimulatedMachine
 
   @Override
   public void durable(long position) {
-    guarded(() -> {
-      if (effects.onDisk(position)) {
-        event(effects::release);
-      }
-    });
+    guarded(() -> replica.durable(position));
   }
 
   @Override
