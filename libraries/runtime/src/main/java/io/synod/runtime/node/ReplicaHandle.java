@@ -26,6 +26,7 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.serving.host.LazyReplica;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +54,7 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, Ti
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
-    return line.pass(command, NodeHandle::submit, ReplicaLine.Refusal::ofCommand);
+    return line.pass(command, NodeHandle::submit, LazyReplica.Refusal::ofCommand);
   }
 
   @Override
@@ -72,7 +73,7 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, Ti
   public ClusterAccess asLeader(long fencingToken) {
     return new LeaderAccess(this, command -> line.pass(command,
         (node, bytes) -> node.asLeader(fencingToken).submit(bytes),
-        ReplicaLine.Refusal::ofCommand));
+        LazyReplica.Refusal::ofCommand));
   }
 
   @Override

@@ -6,14 +6,11 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
-import io.synod.api.replication.Outcome;
-import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.serving.LoopTask;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import io.synod.serving.host.LazyReplica;
+import io.synod.serving.host.LazyReplica.Refusal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,47 +22,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Leads the calls of an application to the node that a replica has now. While it has none, they
- * wait in order, and the host is asked to load it. Thread-safe.
- */
+/** Gives a {@link LazyReplica} the {@link Node} and the stages of an application. Thread-safe. */
 public final class ReplicaLine {
-  private final NodeId replica;
-  private final Runnable load;
+  private final LazyReplica<NodeHandle> replica;
   private final Host host;
   private final Node handle;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-  /** By number, so that the timer of a call does not keep its bytes. */
-  private final Map<Long, Call> waiting = new LinkedHashMap<>();
-  private long calls;
-  private volatile long usedAtNanos = System.nanoTime();
-  private State state = State.STARTING;
-  /** Null while it starts or is unloaded. One that has stopped still answers. */
-  private NodeHandle node;
 
-  private enum State { STARTING, LOADED, UNLOADED, ENDED }
-
-  /**
-   * What the lines of a host share.
-   *
-   * @param room the bytes that are left for calls that wait; the last one may overdraw it
-   */
+  /** What the lines of a host share. */
   public record Host(CallbackExecutor callbacks, ClusterAccess client, NodeResources resources,
-      AtomicLong room, long timeoutNanos) {}
-
-  /** Why a call has not reached a node. */
-  record Refusal(Reason reason, String why) {
-    Outcome ofCommand() {
-      return new Outcome.Rejected(reason, why);
+      LazyReplica.Shared shared, long timeoutNanos) {
+    /** {@code room} has the bytes that are left for calls that wait. */
+    public Host(CallbackExecutor callbacks, ClusterAccess client, NodeResources resources,
+        AtomicLong room, long timeoutNanos) {
+      this(callbacks, client, resources, new LazyReplica.Shared(room, System::nanoTime,
+          CompletableFuture.delayedExecutor(timeoutNanos, TimeUnit.NANOSECONDS, Runnable::run)),
+          timeoutNanos);
     }
   }
 
-  private record Call(long bytes, Consumer<NodeHandle> passed, Consumer<Refusal> refused) {}
-
   /** {@code load} asks the host, and does not block. */
-  public ReplicaLine(GroupId group, NodeId replica, Runnable load, Host host) {
-    this.replica = replica;
-    this.load = load;
+  public ReplicaLine(GroupId group, NodeId id, Runnable load, Host host) {
+    this.replica = new LazyReplica<>(id, load, host.shared);
     this.host = host;
     this.handle = new ReplicaHandle(this, host.client.group(group.name()), host.resources);
   }
@@ -76,8 +54,8 @@ public final class ReplicaLine {
   }
 
   /** Also while it is being loaded again. */
-  public synchronized boolean isUnloaded() {
-    return state == State.UNLOADED;
+  public boolean isUnloaded() {
+    return replica.isUnloaded();
   }
 
   /** Whether that is the handle of a replica which a question would have to load. */
@@ -85,9 +63,8 @@ public final class ReplicaLine {
     return node instanceof ReplicaHandle handle && handle.line().isUnloaded();
   }
 
-  /** Requests that are answered at once do not wake a replica, but they need its node. */
   boolean wasUsedAfter(long nanos) {
-    return usedAtNanos - nanos > 0;
+    return replica.wasUsedAfter(nanos);
   }
 
   /** The same receiver, whose messages count as use. */
@@ -95,7 +72,7 @@ public final class ReplicaLine {
     return new ClientReceiver() {
       @Override
       public void onClientMessage(ClientLink client, ClientMessage message) {
-        usedAtNanos = System.nanoTime();
+        replica.used();
         clients.onClientMessage(client, message);
       }
 
@@ -112,10 +89,8 @@ public final class ReplicaLine {
   }
 
   /** On the loop of that node. */
-  synchronized void loaded(NodeHandle started) {
-    state = State.LOADED;
-    node = started;
-    drain().forEach(call -> call.passed.accept(started));
+  void loaded(NodeHandle started) {
+    replica.loaded(started);
     started.stopped().whenComplete((done, failure) -> {
       if (ifLoaded(started::equals).orElse(false)) {
         complete(stopped, null, failure);
@@ -124,32 +99,15 @@ public final class ReplicaLine {
   }
 
   /** Takes the node away if it is idle. No call is on its way to it meanwhile. */
-  public synchronized boolean unloadIf(BooleanSupplier isIdle) {
-    if (isIdle.getAsBoolean()) {
-      state = State.UNLOADED;
-      node = null;
-    }
-    return isUnloaded();
+  public boolean unloadIf(BooleanSupplier isIdle) {
+    return replica.unloadIf(isIdle);
   }
 
   /** The replica will get no further node. */
-  public synchronized void ended(Optional<Throwable> failure) {
-    state = State.ENDED;
-    drain().forEach(call -> call.refused.accept(afterEnd()));
-    if (node == null) {
+  public void ended(Optional<Throwable> failure) {
+    if (!replica.ended()) {
       host.callbacks.run(() -> complete(stopped, null, failure.orElse(null)));
     }
-  }
-
-  private Refusal afterEnd() {
-    return new Refusal(Reason.CLOSED, this + " is stopped");
-  }
-
-  private List<Call> drain() {
-    List<Call> all = List.copyOf(waiting.values());
-    waiting.clear();
-    all.forEach(call -> host.room.addAndGet(call.bytes));
-    return all;
   }
 
   CompletionStage<Void> stopped() {
@@ -157,8 +115,8 @@ public final class ReplicaLine {
   }
 
   /** {@code call} must not block. */
-  synchronized <T> Optional<T> ifLoaded(Function<NodeHandle, T> call) {
-    return Optional.ofNullable(node).map(call);
+  <T> Optional<T> ifLoaded(Function<NodeHandle, T> call) {
+    return replica.ifLoaded(call);
   }
 
   /** For a call whose stage fails if it reaches no node. */
@@ -169,46 +127,28 @@ public final class ReplicaLine {
   }
 
   /** For a call with bytes of the caller, which gets an outcome in any case. */
-  synchronized <T> CompletionStage<T> pass(byte[] bytes,
+  <T> CompletionStage<T> pass(byte[] bytes,
       BiFunction<NodeHandle, byte[], CompletionStage<T>> call, Function<Refusal, T> otherwise) {
-    usedAtNanos = System.nanoTime();
-    if (node != null) {
-      return call.apply(node, bytes);
-    }
     CompletableFuture<T> result = new CompletableFuture<>();
-    Consumer<CompletionStage<T>> tell = stage -> stage.whenComplete(
-        (value, failure) -> host.callbacks.run(() -> complete(result, value, failure)));
-    boolean fits = host.room.get() > 0;
-    byte[] copy = fits ? bytes.clone() : bytes;
-    Call later = new Call(LoopTask.BASE_WEIGHT + bytes.length,
-        to -> tell.accept(CompletableFuture.completedStage(copy)
-            .thenCompose(own -> call.apply(to, own))),
-        refusal -> tell.accept(CompletableFuture.completedStage(refusal).thenApply(otherwise)));
-    if (!fits) {
-      later.refused.accept(new Refusal(Reason.OVERLOADED,
-          "too many requests wait for idle replicas that the host of " + this + " must load"));
-    } else {
-      long number = add(later);
-      CompletableFuture.delayedExecutor(host.timeoutNanos, TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(() -> expire(number));
-    }
-    return result;
+    return replica.request(node -> call.apply(node, bytes), () -> {
+      Consumer<CompletionStage<T>> tell = stage -> stage.whenComplete(
+          (value, failure) -> host.callbacks.run(() -> complete(result, value, failure)));
+      byte[] copy = bytes.clone();
+      return new LazyReplica.Call<>(LoopTask.BASE_WEIGHT + bytes.length,
+          to -> tell.accept(CompletableFuture.completedStage(copy)
+              .thenCompose(own -> call.apply(to, own))),
+          refusal -> tell.accept(CompletableFuture.completedStage(refusal).thenApply(otherwise)));
+    }).orElse(result);
   }
 
   /** For a call without a result, which waits for as long as it takes. */
-  synchronized void tell(Consumer<NodeHandle> call) {
-    if (node != null) {
-      call.accept(node);
-    } else {
-      add(new Call(0, call, refusal -> {}));
-    }
+  void tell(Consumer<NodeHandle> call) {
+    replica.tell(call);
   }
 
-  /** The same for a call that undoes another, and so loads no node. */
-  synchronized void tellIfUsed(Consumer<NodeHandle> call) {
-    if (node != null || !waiting.isEmpty()) {
-      tell(call);
-    }
+  /** For a call that undoes an earlier one, and so is no reason to load the replica. */
+  void tellIfUsed(Consumer<NodeHandle> call) {
+    replica.tellIfUsed(call);
   }
 
   /** For a call that stops the node. Blocks until then, but gives up on one that does not load. */
@@ -218,29 +158,6 @@ public final class ReplicaLine {
       stopped.exceptionally(failure -> null)
           .completeOnTimeout(null, host.timeoutNanos, TimeUnit.NANOSECONDS).join();
     });
-  }
-
-  private long add(Call call) {
-    if (state == State.ENDED) {
-      call.refused.accept(afterEnd());
-    } else {
-      if (waiting.isEmpty()) {
-        load.run();
-      }
-      waiting.put(calls, call);
-      host.room.addAndGet(-call.bytes);
-    }
-    return calls++;
-  }
-
-  private synchronized void expire(long number) {
-    Call call = waiting.remove(number);
-    if (call != null) {
-      host.room.addAndGet(call.bytes);
-      call.refused.accept(new Refusal(Reason.UNAVAILABLE, this + " was idle, and its host has not"
-          + " loaded it again in time. If thousands of groups wake at once, raise"
-          + " synod.host.max-quiescent"));
-    }
   }
 
   private static <T> void complete(CompletableFuture<T> stage, T value, Throwable failure) {
@@ -254,6 +171,6 @@ public final class ReplicaLine {
 
   @Override
   public String toString() {
-    return "node " + replica;
+    return replica.toString();
   }
 }

@@ -41,20 +41,30 @@ final class GroupEndpoint implements Endpoint {
   public void event(Runnable event) {
     Optional.of(group.serving()).filter(copies -> !copies.isEmpty())
         .map(copies -> copies.get(Math.floorMod(-1 - index, copies.size())))
-        .flatMap(copy -> world.host(copy.host()).running())
-        .ifPresent(host -> host.ask(core -> core.replica(group.id().name(), new Request<>() {
-          @Override
-          public void done(Optional<HostContext.Running> found) {
-            found.ifPresent(loop -> loop.post(any -> host.replicas().stream()
-                .filter(replica -> replica.hosts(any) && replica.group() == group).findFirst()
-                .ifPresent(replica -> run(replica, event))));
-          }
+        .ifPresent(copy -> world.host(copy.host()).running().ifPresent(host -> host.handles()
+            .of(copy).filter(kept -> keepsHandle()).ifPresentOrElse(
+                kept -> kept.call(replica -> run(replica, event)), () -> ask(host, event))));
+  }
 
-          @Override
-          public void failed(RuntimeException why) {
-            // The client gets no answer, and tries another host.
-          }
-        })));
+  /** Some applications keep the node of a replica, and others ask the host for each request. */
+  private boolean keepsHandle() {
+    return index % 2 == 0;
+  }
+
+  private void ask(RunningHost host, Runnable event) {
+    host.ask(core -> core.replica(group.id().name(), new Request<>() {
+      @Override
+      public void done(Optional<HostContext.Running> found) {
+        found.ifPresent(loop -> loop.post(any -> host.replicas().stream()
+            .filter(replica -> replica.hosts(any) && replica.group() == group).findFirst()
+            .ifPresent(replica -> run(replica, event))));
+      }
+
+      @Override
+      public void failed(RuntimeException why) {
+        // The client gets no answer, and tries another host.
+      }
+    }));
   }
 
   private void run(RunningReplica replica, Runnable event) {

@@ -12,6 +12,7 @@ import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.ShapeRules;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
@@ -49,6 +50,7 @@ final class RunningHost implements HostContext.Environment {
   private final SimulatedLoop loop;
   private final ComparisonBudget comparisons;
   private final HostGateway clients;
+  private final ReplicaHandles handles;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private final SimulatedTransport transport;
   private Optional<Arrived> arriving = Optional.empty();
@@ -78,6 +80,7 @@ final class RunningHost implements HostContext.Environment {
     this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
     this.clients = new HostGateway(world, this);
+    this.handles = new ReplicaHandles(world, this);
   }
 
   ComparisonBudget comparisons() {
@@ -276,7 +279,17 @@ final class RunningHost implements HostContext.Environment {
   }
 
   @Override
+  public void staysUnloaded(GroupEntry group, Copy copy) {
+    handles.forStart(copy).replica.unloadIf(() -> true);
+  }
+
+  ReplicaHandles handles() {
+    return handles;
+  }
+
+  @Override
   public void erase(long number, Runnable then) {
+    handles.end(number);
     replica(number).ifPresent(running -> world.findings.violated("StoppedBeforeRemoval",
         running + " still runs", name() + " removes its records"));
     Optional.ofNullable(disk().replicas().get(number)).ifPresent(stored -> {

@@ -60,6 +60,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private final SimulatedClock clock;
   private final SimulatedLoop loop;
   private final HostedReplica replica;
+  private final ReplicaHandles.Handle handle;
   private final Optional<CheckedStateMachine> machine;
 
   private final Map<Long, NodeId> peers = new HashMap<>();
@@ -90,6 +91,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     this.loop = host.machine().newLoop(this::turn);
     this.replica = new HostedReplica(plan.copy().id(), plan.link(), host.clock(),
         loop.timers(host.clock()), loop.timers(host.clock()));
+    this.handle = host.handles().forStart(plan.copy());
     this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
     group.unloaded().remove(plan.copy().number());
     group.observer().started(run);
@@ -139,6 +141,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     }
     replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
         era -> world.shapes.running(plan.shape(), era));
+    handle.replica.loaded(this);
   }
 
   private OwnSpace heap() {
@@ -278,12 +281,18 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   @Override
   public boolean unload(long idleSinceNanos) {
-    isUnloaded = !group.isInspected();
+    isUnloaded = !group.isInspected() && !handle.replica.wasUsedAfter(idleSinceNanos)
+        && handle.replica.unloadIf(() -> !loop.hasTasks());
     if (isUnloaded) {
+      handle.unloaded(this);
       world.log(() -> this + " is unloaded");
       group.unloaded().put(plan.copy().number(), process.applied());
       stop();
     }
+    return isUnloaded;
+  }
+
+  boolean isUnloaded() {
     return isUnloaded;
   }
 
@@ -296,6 +305,9 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     crash();
     records.close();
     host.clients().ended(serving());
+    if (!isUnloaded || failure.isPresent()) {
+      handle.replica.ended();
+    }
     // It may start again, and a simulated start cannot block.
     if (isUnloaded || world.run.changesVariant()) {
       host.storage().reload(plan.copy().number(), () -> plan.link().ended(failure));

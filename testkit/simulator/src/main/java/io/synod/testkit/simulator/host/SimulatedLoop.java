@@ -74,6 +74,10 @@ final class SimulatedLoop {
     return simulator.now() < pausedUntil ? simulator.now() - pausedAt : 0;
   }
 
+  boolean hasTasks() {
+    return !tasks.isEmpty();
+  }
+
   boolean runs() {
     return !ended;
   }
