@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.host;
 import io.synod.host.directory.Copy;
 import io.synod.serving.host.LazyReplica;
 import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,15 +19,20 @@ final class ReplicaHandles {
   /** Few, so that calls are also refused. */
   private static final long ROOM_BYTES = 8 * CALL_BYTES;
   private static final long TIMEOUT = 2 * EventSimulator.SECOND;
+  private static final long RETURN = 200 * EventSimulator.MILLI;
+  /** The mean number of calls. */
+  private static final int BURST = 6;
 
   private final HostWorld world;
   private final RunningHost host;
   private final LazyReplica.Shared shared;
+  private final SeededRandom random;
   private final Map<Long, Handle> byNumber = new TreeMap<>();
 
   ReplicaHandles(HostWorld world, RunningHost host) {
     this.world = world;
     this.host = host;
+    this.random = world.simulator.stream("handles at " + host.name());
     this.shared = new LazyReplica.Shared(new AtomicLong(ROOM_BYTES), host.clock()::nanos,
         task -> world.simulator.after(TIMEOUT, task));
   }
@@ -51,6 +57,7 @@ final class ReplicaHandles {
     private long made;
     private long run;
     private int onTheirWay;
+    private int unloads;
 
     private Handle(Copy copy) {
       this.replica = new LazyReplica<>(
@@ -83,6 +90,19 @@ final class ReplicaHandles {
     void unloaded(RunningReplica node) {
       if (onTheirWay > 0) {
         violated(node + " is unloaded while " + onTheirWay + " calls wait for its turn");
+      }
+      if (++unloads == 1 && random.nextInt(4) == 0) { // only once, so that the run comes to rest
+        world.simulator.after(random.exponential(RETURN), this::callInABurst);
+      }
+    }
+
+    /** The clients of an idle group seldom return while it is unloaded, or while it stops. */
+    private void callInABurst() {
+      if (host.loop().runs()) {
+        call(node -> { });
+        if (random.nextInt(BURST) > 0) {
+          world.simulator.after(random.nextLong(EventSimulator.MILLI), this::callInABurst);
+        }
       }
     }
 
