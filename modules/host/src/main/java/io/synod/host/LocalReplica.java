@@ -29,6 +29,7 @@ final class LocalReplica implements ReplicaPlan.Link {
   private final HostContext context;
   private final Owner owner;
   private final Copy copy;
+  private final long knownSince;
   private GroupEntry group;
   /** With whose keys it was last started. */
   private Shape startedWith;
@@ -100,6 +101,7 @@ final class LocalReplica implements ReplicaPlan.Link {
     this.owner = owner;
     this.group = group;
     this.copy = copy;
+    this.knownSince = context.clock().nanos();
   }
 
   Copy copy() {
@@ -286,6 +288,11 @@ final class LocalReplica implements ReplicaPlan.Link {
   @Override
   public Liveness liveness() {
     return context.environment().liveness();
+  }
+
+  @Override
+  public boolean hasAwaitedHosts() {
+    return context.clock().nanos() - knownSince >= Durations.ELECTION;
   }
 
   @Override

@@ -67,6 +67,9 @@ public final class Activity {
 
     boolean reachesAll();
 
+    /** Whether the host of that peer is down, although it has had the time to connect. */
+    boolean isDown(NodeId peer);
+
     /** Whether a timer waits that may repeat a question. */
     boolean awaitsAnswer();
 

@@ -106,7 +106,8 @@ public final class NodeCore implements MessageHandler {
     replication = new Replication(layers, detector, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders(), around.network(), this::onStoreChecked);
+        around.equalAtFounders(), around.network(),
+        id -> around.inHost().stream().anyMatch(in -> in.host().isDown(id)), this::onStoreChecked);
     peers = Peers.of(
         layers, detector, around.network(), around.space(), around.passives(), questions,
         id -> around.inHost().map(in -> in.host().diskOf(id)).orElse(MemberFacts.Disk.GOOD));

@@ -14,6 +14,11 @@ public interface HostLink {
 
   Liveness liveness();
 
+  /** Whether this host has run for so long that the others have had the time to connect. */
+  default boolean hasAwaitedHosts() {
+    return false;
+  }
+
   /** Best effort. */
   void send(List<Outgoing> messages);
 

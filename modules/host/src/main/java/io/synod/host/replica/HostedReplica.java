@@ -427,6 +427,12 @@ public final class HostedReplica implements MessageHandler {
     }
 
     @Override
+    public boolean isDown(NodeId peer) {
+      return host.hasAwaitedHosts()
+          && Copy.named(peer).filter(copy -> host.liveness().isDown(copy.host())).isPresent();
+    }
+
+    @Override
     public boolean awaitsAnswer() {
       return timers.awaitsAnswer();
     }

@@ -56,6 +56,7 @@ final class RestartCheck {
   private final Consumer<StoreEvent> events;
   private final LogComparison logs;
   private final Predicate<NodeId> willAnswer;
+  private final Predicate<NodeId> isDown;
   private final Retransmission resend;
   private final StartHistory starts;
   private final WitnessMarks witnesses;
@@ -87,12 +88,17 @@ final class RestartCheck {
     OLD_COPY
   }
 
-  /** {@code logs} asks the same peers for the state of their logs. */
+  /**
+   * {@code logs} asks the same peers for the state of their logs.
+   *
+   * @param isDown whether a peer has had its time to connect already, before this start
+   */
   RestartCheck(
       NodeContext context, StoreContents own, StartHistory starts, PeerStores peers,
       LogComparison logs, PassiveAcceptors passives, Predicate<NodeId> willAnswer,
-      Consumer<StoreEvent> events) {
+      Predicate<NodeId> isDown, Consumer<StoreEvent> events) {
     this.willAnswer = willAnswer;
+    this.isDown = isDown;
     this.own = own;
     this.context = context;
     this.starts = starts;
@@ -276,8 +282,8 @@ final class RestartCheck {
    */
   void settle() {
     long waited = context.clock().nanos() - beganNanos;
-    if (state == State.CHECKING && asked.stream().allMatch(
-        peer -> answered.contains(peer) || waited >= TIMEOUT_NANOS && !willAnswer.test(peer))) {
+    if (state == State.CHECKING && asked.stream().allMatch(peer -> answered.contains(peer)
+        || (waited >= TIMEOUT_NANOS || isDown.test(peer)) && !willAnswer.test(peer))) {
       witnesses.record(false);
       if (isQuorum() && (waited >= WITNESS_TIMEOUT_NANOS || !witnesses.isAwaited())) {
         pass();

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Runs the checks of the store and of the log, and passes their messages and events on. What
@@ -60,11 +61,12 @@ public final class StoreChecks {
    * Nothing happens before {@link #start}.
    *
    * @param equalAtFounders further settings that the first members must share, by key
+   * @param isDown whether the host of this node knows that a peer is down
    * @param changed runs when the {@link #status} or the members may have changed
    */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
       PassiveAcceptors passives, SortedMap<String, String> equalAtFounders,
-      PeerNetwork network, Runnable changed) {
+      PeerNetwork network, Predicate<NodeId> isDown, Runnable changed) {
     this.changed = changed;
     this.layers = layers;
     this.context = layers.context();
@@ -86,7 +88,7 @@ public final class StoreChecks {
     this.strangers = new Strangers(context, configurations, layers.quorums(), network, results);
     // A copy of a running node must not go on alone, or record its start at a witness.
     this.restart = new RestartCheck(context, contents, starts, stores, logs, passives,
-        peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), results);
+        peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), isDown, results);
     this.recognition = new Recognition(context, contents, log, stores, newStore);
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
