@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class TidyRules {
   /** These divide what a JVM has only once among its nodes: the heap, directories and ports. */
   private static final Set<String> OF_THE_PROCESS =
-      Set.of("HeapClaim.java", "StoreGuard.java", "TestContexts.java");
+      Set.of("HeapClaim.java", "StateHeap.java", "StoreGuard.java", "TestContexts.java");
   private static final int LINES_MAX = 600;
 
   private static final Pattern SLEEP =

@@ -23,16 +23,29 @@ import java.util.TreeMap;
  *     as working. Empty if that is not known, as while the members change
  * @param needs the hosts that should not be stopped now, because the group might then stop serving.
  *     All that have a copy if it is unavailable, or if its voters are not known
+ * @param unchecked the hosts that have unloaded their copy, and have yet to check that it still
+ *     starts, as after a restart. Such a copy counts as serving, but not as one to rely on: the
+ *     group is not healthy, and {@code tolerates} and {@code needs} leave the copy out
+ * @param needsIfChecked what {@code needs} would be if all unchecked copies passed their checks
  */
 @MayGrow
 public record GroupStatus(
     GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
-    List<String> problems, Map<String, String> keys, OptionalInt tolerates, List<NodeId> needs) {
+    List<String> problems, Map<String, String> keys, OptionalInt tolerates, List<NodeId> needs,
+    List<NodeId> unchecked, List<NodeId> needsIfChecked) {
   /** Copies the collections. */
   public GroupStatus {
     problems = List.copyOf(problems);
     needs = List.copyOf(needs);
+    unchecked = List.copyOf(unchecked);
+    needsIfChecked = List.copyOf(needsIfChecked);
     keys = Collections.unmodifiableMap(new TreeMap<>(keys));
+  }
+
+  /** One without unchecked copies. */
+  public GroupStatus(GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
+      List<String> problems, Map<String, String> keys, OptionalInt tolerates, List<NodeId> needs) {
+    this(info, health, leader, resting, problems, keys, tolerates, needs, List.of(), needs);
   }
 
   /** One that needs all its hosts. */
@@ -52,7 +65,7 @@ public record GroupStatus(
   public enum Health {
     /** All copies are {@linkplain io.synod.api.node.Health ready}. */
     HEALTHY,
-    /** Some copies are not ready, but probably enough are. */
+    /** Some copies are not ready or not checked, but probably enough are ready. */
     DEGRADED,
     /** Too few copies are ready to take commands. */
     UNAVAILABLE

@@ -166,7 +166,8 @@ public interface StateMachine {
 
     /**
      * About how many bytes of the heap the state needs; 0 if that is unknown. The node asks after
-     * its start and after each snapshot. Its status warns if a restore may soon not fit.
+     * its start and after each snapshot. Its status warns if a restore may soon not fit. A host
+     * loads and unloads replicas by it, and takes the length of a snapshot if it is unknown.
      */
     default long heapBytes() {
       return 0;
@@ -178,10 +179,11 @@ public interface StateMachine {
     }
 
     /**
-     * Any text that changes with code that must see every group, for example to write a
-     * {@link StateMachine#note note}. Never null, and the same for all groups that run this code.
-     * If it differs after a restart, a host starts the replicas that it had unloaded.
+     * Any text that changes with the code of this state machine.
+     *
+     * @deprecated nothing asks for it: a host loads all its replicas once after each start
      */
+    @Deprecated
     default String codeVersion() {
       return "";
     }
@@ -382,7 +384,8 @@ public interface StateMachine {
 
   /**
    * A consistent view of the current state. Another thread writes it while more commands are
-   * applied. If the method throws, the node keeps its log and tries again later.
+   * applied. If the method throws, the node keeps its log and tries again later. A host also writes
+   * a view only to count its bytes, between two commands, before it unloads the replica.
    *
    * <p>A written snapshot replaces the log, and the node cannot try {@link #restore} without losing
    * the state. If restoring can fail, read the bytes back in {@link SnapshotContent#writeTo} and

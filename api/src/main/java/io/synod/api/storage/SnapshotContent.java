@@ -7,7 +7,8 @@ import java.io.OutputStream;
 public interface SnapshotContent {
   /**
    * Writes the whole content. Called once, on a thread of its own; may take long, and may block on
-   * the stream. If it throws, the node keeps its log and tries again later with a new view.
+   * the stream. If it throws, the node keeps its log and tries again later with a new view. To
+   * weigh an idle state, a host calls it on the thread of the state machine.
    */
   void writeTo(OutputStream out) throws IOException;
 

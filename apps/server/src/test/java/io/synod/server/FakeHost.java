@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,6 +51,15 @@ public class FakeHost implements ServerHost {
   /** A group at h1 and h2. It is moving from h3 if {@code moving} is true. */
   public void add(String name, Health health, boolean moving, String... said) {
     groups.put(name, status(name, health, moving, said));
+  }
+
+  /** A group at h1, h2 and h3, of which h1 has not checked its replica. */
+  public void addUnchecked(String name) {
+    List<NodeId> all = List.of(NodeId.of("h1"), NodeId.of("h2"), NodeId.of("h3"));
+    groups.put(name, new GroupStatus(
+        new GroupInfo(new GroupId(name, 1), "multi-paxos", all, List.of(), all.get(0), false),
+        Health.DEGRADED, Optional.empty(), true, List.of("not checked yet"), Map.of(),
+        OptionalInt.of(0), all.subList(1, 3), all.subList(0, 1), List.of()));
   }
 
   private static GroupStatus status(String name, Health health, boolean moving, String... said) {

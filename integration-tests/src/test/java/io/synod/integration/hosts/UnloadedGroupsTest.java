@@ -8,12 +8,14 @@ import io.synod.admin.AdminServer;
 import io.synod.admin.ServerMetrics;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.Overview;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
 import io.synod.api.transport.PeerAddress;
 import io.synod.commands.node.ConfigurationLoader;
 import io.synod.integration.harness.Examples;
@@ -29,7 +31,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -95,24 +96,23 @@ class UnloadedGroupsTest {
   }
 
   @Test
-  void aRestartedHostIsReadyWithoutItsIdleGroupsAndLoadsThoseThatAreBehind() throws Exception {
+  void aRestartedHostChecksItsIdleGroupsAndUnloadsThemAgain() throws Exception {
     try (CounterHosts hosts = start()) {
-      List<String> groups = hosts.create("multi-paxos", "multi-paxos", "multi-paxos");
+      List<String> groups = hosts.create("multi-paxos", "multi-paxos");
       hosts.assertCountTo(1, groups);
       awaitUnloaded(groups);
       hosts.stop(3);
       hosts.assertCountTo(2, List.of("g1"));
-      int startsOfIdle = machines.get("g2").size(); // g0 is the sample
-      int startsOfBehind = machines.get("g1").size();
+      awaitUnloaded(groups);
+      int starts = machines.get("g0").size();
 
       hosts.start(3);
-      await().atMost(CounterHosts.PATIENCE).until(() -> machines.get("g1").size() > startsOfBehind
-          && join(hosts.host(3).overview()).problems().isEmpty());
       hosts.untilAll(CounterHosts::isWhole);
-      assertThat(machines.get("g2")).hasSize(startsOfIdle);
+      assertThat(machines.get("g0")).hasSizeGreaterThan(starts);
+      awaitUnloaded(groups);
 
       hosts.stop(1);
-      hosts.assertCountTo(2, List.of("g2"));
+      hosts.assertCountTo(2, List.of("g0"));
       hosts.assertCountTo(3, List.of("g1"));
     }
   }
@@ -167,27 +167,69 @@ class UnloadedGroupsTest {
   }
 
   @Test
-  void aHostThatRestartsWithOtherCodeStartsAllItsUnloadedReplicas() throws Exception {
+  void aReleaseThatFailsInOneIdleGroupEndsTheRollingRestart() throws Exception {
     try (CounterHosts hosts = start()) {
       List<String> groups = hosts.create("multi-paxos", "multi-paxos", "multi-paxos");
       hosts.assertCountTo(1, groups);
       awaitUnloaded(groups);
       hosts.stop(3);
-      Set<String> started = ConcurrentHashMap.newKeySet();
       Function<GroupId, StateMachine> counters = hosts.machines;
       hosts.machines = group -> {
-        started.add(group.name());
-        StateMachine counter = counters.apply(group);
-        return new ForwardingStateMachine() {
-          @Override
-          protected StateMachine inner() {
-            return counter;
-          }
-        };
+        if (group.name().equals("g2") && Thread.currentThread().getName().contains("h3")) {
+          throw new IllegalStateException("a faulty release");
+        }
+        return counters.apply(group);
       };
+
       hosts.start(3);
-      await().atMost(CounterHosts.PATIENCE).until(() -> started.containsAll(groups));
-      hosts.assertCountTo(2, groups);
+      Overview checked = hosts.until(view -> view.groups().stream().allMatch(
+          group -> CounterHosts.isWhole(group) || group.problems().toString().contains("faulty")));
+      assertThat(checked.needing(CounterHosts.name(1)))
+          .extracting(group -> group.info().id().name()).containsExactly("g2");
+    }
+  }
+
+  @Test
+  void anUnloadedStateCountsAlthoughItHasNoSnapshot() throws Exception {
+    try (CounterHosts hosts = start()) {
+      Function<GroupId, StateMachine> counters = hosts.machines;
+      hosts.machines = group -> new Heavy(counters.apply(group));
+      hosts.assertCountTo(1, hosts.create("multi-paxos"));
+      awaitUnloaded(List.of("g0"));
+
+      hosts.until(view -> view.warnings().toString().contains("loaded or not"));
+      hosts.assertCountTo(2, List.of("g0"));
+    }
+  }
+
+  /** As a typed state, it knows its size only from a snapshot: a fifth of the heap, and more. */
+  private static final class Heavy extends ForwardingStateMachine {
+    private final StateMachine inner;
+    private volatile long bytes;
+
+    Heavy(StateMachine inner) {
+      this.inner = inner;
+    }
+
+    @Override
+    protected StateMachine inner() {
+      return inner;
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      bytes = Runtime.getRuntime().maxMemory() / 100 * 21;
+      return inner.snapshot();
+    }
+
+    @Override
+    public Extras extras() {
+      return new Extras() {
+        @Override
+        public long heapBytes() {
+          return bytes;
+        }
+      };
     }
   }
 }

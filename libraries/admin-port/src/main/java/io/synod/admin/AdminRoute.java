@@ -25,7 +25,8 @@ public enum AdminRoute {
       "200 if this node, or the member of `?node=n2`, may be stopped now; otherwise 409 with the"
           + " reason in `error`",
       "200 if this host, or that of `?host=h2`, may be stopped now; otherwise 409 with the `groups`"
-          + " that forbid it"),
+          + " that forbid it. `?trustUnchecked=1` counts [unchecked](hosts.md#restart-hosts)"
+          + " replicas as working"),
 
   HOSTS(Scope.HOSTS, Form.GET, "/hosts",
       "all `hosts`, the placement service (`master`), and how many groups each of the `zones`"

@@ -142,8 +142,9 @@ final class HostApi implements Served {
   @Override
   public CompletionStage<AdminResponse> mayStop(AdminRequest request) {
     NodeId name = Served.toStop(request).orElse(host.name());
+    boolean trustsUnchecked = request.number("trustUnchecked", 0, 1) == 1;
     recent.forget();
-    return recent.get().thenApply(view -> view.mayStop(name));
+    return recent.get().thenApply(view -> view.mayStop(name, trustsUnchecked));
   }
 
   private static String name(AdminRequest request) {

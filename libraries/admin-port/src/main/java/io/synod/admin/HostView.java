@@ -63,6 +63,7 @@ final class HostView {
     fields.put("moving", overview.countGroups(group -> group.info().moving()));
     fields.put("resting", overview.countGroups(GroupStatus::resting));
     fields.put("copies", overview.replicasAt(self));
+    fields.put("unchecked", uncheckedAt(self));
     fields.put("leading", overview.ledBy(self));
     fields.put("diskFree", diskFree);
     fields.put("certificateEnd", certificateEnd.map(Object::toString).orElse(null));
@@ -92,20 +93,31 @@ final class HostView {
     return fields;
   }
 
-  AdminResponse mayStop(NodeId host) {
-    List<GroupStatus> needing = overview.needing(host);
+  private int uncheckedAt(NodeId host) {
+    return overview.countGroups(group -> group.unchecked().contains(host));
+  }
+
+  AdminResponse mayStop(NodeId host, boolean trustsUnchecked) {
+    List<GroupStatus> all = overview.needing(host);
+    List<GroupStatus> anyway =
+        all.stream().filter(group -> group.needsIfChecked().contains(host)).toList();
+    List<GroupStatus> needing = trustsUnchecked ? anyway : all;
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("host", host.name());
     fields.put("mayStop", needing.isEmpty());
     fields.put("forbidding", needing.size());
+    fields.put("unchecked", all.size() - anyway.size());
     fields.put("groups", needing.stream().limit(AdminRoute.MAX_PAGE)
         .map(group -> Map.of("name", group.info().id().name(), "reason", whyNeeded(group)))
         .toList());
     if (needing.isEmpty()) {
       return AdminResponse.ok(fields);
     }
-    fields.put("error", "do not stop " + host + " now: " + needing.size() + " of the groups could"
-        + " stop serving, such as " + needing.get(0).info().id().name());
+    fields.put("error", "do not stop " + host + " now: " + (anyway.isEmpty()
+        ? "the hosts still check the unloaded replicas of " + all.size() + " of its groups. Wait"
+            + " for that, or take the risk with --trust-unchecked"
+        : needing.size() + " of the groups could stop serving, such as "
+            + anyway.get(0).info().id().name()));
     return AdminResponse.of(HttpResponseStatus.CONFLICT, fields);
   }
 
@@ -133,6 +145,7 @@ final class HostView {
     fields.put("warning", host.health().warning().orElse(null));
     fields.put("draining", host.draining());
     fields.put("copies", overview.replicasAt(host.name()));
+    fields.put("unchecked", uncheckedAt(host.name()));
     fields.put("leaving", all().filter(one -> one.info().leaving().contains(host.name())).count());
     fields.put("leading", overview.ledBy(host.name()));
     fields.put("labels", host.labels());

@@ -124,8 +124,8 @@ public final class HostBuilder {
    * Makes a new, empty state machine for a replica of that group; required. It is called on several
    * threads, at each start of a replica, and must give the same kind of machine at all hosts. If it
    * throws, only that replica stops. Calls of a machine never overlap; its thread changes. A host
-   * with more than {@code synod.host.max-quiescent} idle replicas drops some of their machines, and
-   * asks for new ones when they are needed.
+   * with more than {@code synod.host.max-quiescent} idle replicas, or with a short heap, drops some
+   * of their machines. It asks for new ones when they are needed, and once after each start.
    */
   public HostBuilder machines(Function<GroupId, StateMachine> factory) {
     machines = Objects.requireNonNull(factory, "factory");

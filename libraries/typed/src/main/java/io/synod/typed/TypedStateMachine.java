@@ -504,7 +504,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Extras extras() {
-    return new TypedExtras(heapBytes, types.state().getName() + " " + types.version());
+    return new TypedExtras(heapBytes);
   }
 
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */

@@ -77,7 +77,7 @@ final class CallService {
     Health space = new Health(shortage.get(), Optional.empty());
     int[] problems = new int[1];
     return Wire.encode(replicas.all(), (all, out) -> Wire.list(all, (replica, to) -> {
-      ReplicaReport report = replica.lastReport().and(space);
+      ReplicaReport report = replicas.reportOf(replica).and(space);
       boolean tooMany = !report.text().isEmpty() && problems[0]++ >= MAX_PROBLEMS;
       to.writeLong(replica.copy().number());
       (tooMany ? report.saying("see the log of the host") : report).writeTo(to);

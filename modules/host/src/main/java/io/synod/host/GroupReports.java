@@ -58,21 +58,28 @@ final class GroupReports {
   GroupStatus status(GroupEntry group) {
     List<String> problems = new ArrayList<>();
     Optional<NodeId> leader = Optional.empty();
+    List<NodeId> unchecked = new ArrayList<>();
     boolean resting = true;
     for (Copy copy : group.layout().all()) {
       ReplicaReport report = of(copy);
       if (!report.text().isEmpty()) {
         problems.add("the copy at " + copy.host() + ": " + report.text());
+      } else if (report.unchecked()) {
+        problems.add("the copy at " + copy.host() + ": it was unloaded, and is not checked yet");
+        unchecked.add(copy.host());
       }
       resting &= report.resting();
       leader = relayed(copy).orElse(report).state() == ReplicaReport.State.LEADING
           ? Optional.of(copy.host()) : leader;
     }
-    GroupStatus.Health health = isComplete(group) ? GroupStatus.Health.HEALTHY
+    GroupStatus.Health health = isComplete(group) && unchecked.isEmpty()
+        ? GroupStatus.Health.HEALTHY
         : servesAnywhere(group) ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
+    List<NodeId> needs = needs(group, this::isProven);
     return new GroupStatus(group.info(), health, leader, resting, problems,
         group.shape().resolved().map(ResolvedVariant::keys).orElseGet(TreeMap::new),
-        tolerates(group), needs(group));
+        unchecked.isEmpty() ? tolerates(group) : toleratesProven(group), needs, unchecked,
+        unchecked.isEmpty() ? needs : needs(group, this::works));
   }
 
   /** In a move, a copy that is not a member yet, or not any more, is no fault. */
@@ -162,6 +169,12 @@ final class GroupReports {
             .findFirst();
   }
 
+  /** Unchecked copies probably let the group serve, but nobody should rely on them. */
+  private OptionalInt toleratesProven(GroupEntry group) {
+    int proven = Math.max(0, judge.tolerates(group, this::isProven).orElse(0));
+    return tolerates(group).stream().map(more -> Math.min(more, proven)).findFirst();
+  }
+
   /** The directory knows neither how far a change is, nor who is suspended without a master. */
   private boolean hasUnknownVoters(GroupEntry group) {
     Layout layout = group.layout();
@@ -173,14 +186,15 @@ final class GroupReports {
    * A copy that does not work may still have the only current data. A passive acceptor that has
    * failed shows only as the warning of a replica.
    */
-  private List<NodeId> needs(GroupEntry group) {
+  private List<NodeId> needs(GroupEntry group, Predicate<Copy> counts) {
     List<Copy> all = group.layout().all();
     boolean unsure = hasUnknownVoters(group) || group.restarting().isPresent()
         || !group.shape().passives().isEmpty()
             && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
     return all.stream().filter(entries::exists).map(Copy::host).distinct()
         .filter(host -> unsure && !hasStoppedAt(host, group)
-            || !judge.mayWork(group, copy -> worksWithout(host, group, copy))).toList();
+            || !judge.mayWork(group, copy -> counts.test(copy) && worksWithout(host, group, copy)))
+        .toList();
   }
 
   /** That host may be all that joins the two ends of a cut link. */
@@ -199,6 +213,10 @@ final class GroupReports {
 
   boolean works(Copy copy) {
     return of(copy).health().isReady();
+  }
+
+  private boolean isProven(Copy copy) {
+    return works(copy) && !of(copy).unchecked();
   }
 
   private boolean runs(Copy copy) {

@@ -119,6 +119,11 @@ public record HostContext(
     /** Empty if this host lacks the plugins of that shape, or has not loaded them. Any thread. */
     Optional<ShapeRules> rules(Shape shape);
 
+    /** Always the same object. */
+    default StateRoom room() {
+      return StateRoom.UNLIMITED;
+    }
+
     /** Begins to start a replica. What is posted to it runs after its start. */
     Running start(ReplicaPlan plan);
 
@@ -164,9 +169,14 @@ public record HostContext(
       return false;
     }
 
-    /** Stands for the release and the code of the state machine; empty while it starts. */
-    default Optional<Integer> code() {
-      return Optional.empty();
+    /** Only on its own loop: tells the {@link StateRoom} the size of the state; then goes on. */
+    default void weigh(Runnable then) {
+      then.run();
+    }
+
+    /** Whether the state machine has restored its snapshot and applied the journal. */
+    default boolean isRestored() {
+      return true;
     }
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */

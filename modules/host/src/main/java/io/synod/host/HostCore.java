@@ -72,7 +72,7 @@ public final class HostCore {
     registration =
         new Registration(context, records, calls, this::onRegistered, this::masterFailure);
     level = new ClusterLevel(context, records.entries(), calls, registration);
-    replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart,
+    replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart, this::mayWork,
         () -> master.apply(new Directory(this::onMasterVersion)));
     service = new CallService(
         context, records.entries(), replicas, calls, this::send, () -> shortage);
@@ -121,6 +121,10 @@ public final class HostCore {
     return bootstrap.allows(group) && (!group.usesMaster() || registration.isConfirmed());
   }
 
+  private boolean mayWork(GroupEntry group) {
+    return judge.mayWork(group, copy -> peers.liveness().isConnected(copy.host()));
+  }
+
   private void stopReplicas() {
     replicas.all().forEach(replica -> replica.running().ifPresent(HostContext.Running::stop));
   }
@@ -162,7 +166,8 @@ public final class HostCore {
         : disk.warning().isPresent() ? Condition.Extent.SLOW
         : context.environment().isDamaged() ? Condition.Extent.DAMAGED : Condition.Extent.LISTED;
     Health own = new Health(ownProblems().stream().findFirst().or(() -> full),
-        context.environment().lostFiles().or(disk::warning));
+        context.environment().lostFiles().or(disk::warning)
+            .or(context.environment().room()::warning));
     peers.condition(selfCheck.condition(own, extent, peers.liveness()));
   }
 
@@ -330,11 +335,14 @@ public final class HostCore {
         .max(Comparator.comparing(LocalReplica::hasState)
             .thenComparing(replica -> replica.lastReport().hasLeader()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
-    if (best.isPresent() && best.get().afterStart(() -> replica(group, request))) {
+    Runnable again = () -> replica(group, request);
+    if (best.filter(r -> r.afterStart(again) || replicas.queue().afterWait(r, again)).isPresent()) {
       return;
     }
-    if (bootstrap.problem().isPresent()) {
-      request.failed(new IllegalStateException(bootstrap.problem().get()));
+    Optional<String> refusal = bootstrap.problem().or(() -> best.flatMap(replicas.queue()::refusal)
+        .map(why -> context.self() + " cannot load " + group + ": " + why));
+    if (refusal.isPresent()) {
+      request.failed(new IllegalStateException(refusal.get()));
     } else if (best.isEmpty() || loop.isPresent()) {
       request.done(loop);
     } else {

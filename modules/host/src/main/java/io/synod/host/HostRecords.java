@@ -1,5 +1,6 @@
 package io.synod.host;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.FixedLimit;
@@ -14,7 +15,9 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,6 +40,9 @@ public final class HostRecords {
   /** A replica has a store here. */
   record Created(long number, String group, Incarnation incarnation) {}
 
+  /** {@code bytes} is the heap that the state needs; empty before level 7. */
+  record Stored(Unloaded rest, OptionalLong bytes) {}
+
   /** {@code token} is that of a start which the master has not confirmed; otherwise 0. */
   record Mark(long number, long token) {}
 
@@ -44,7 +50,7 @@ public final class HostRecords {
   public static final class Content {
     private final Entries entries = new Entries();
     private final SortedMap<Long, Created> created = new TreeMap<>();
-    private final SortedMap<Long, Unloaded> unloaded = new TreeMap<>();
+    private final SortedMap<Long, Stored> unloaded = new TreeMap<>();
     private Mark mark = new Mark(0, 0);
     private Optional<String> oldCopy = Optional.empty();
 
@@ -80,9 +86,11 @@ public final class HostRecords {
         return () -> erase(number);
       } else if (tag == 'U') {
         long number = in.readLong();
-        Unloaded rest = new Unloaded(
-            in.readLong(), InstanceId.of(in.readLong()), in.readBoolean(), in.readInt());
-        return () -> unloaded.put(number, rest);
+        Unloaded rest =
+            new Unloaded(in.readLong(), InstanceId.of(in.readLong()), in.readBoolean(), List.of());
+        in.readInt();
+        Stored stored = new Stored(rest, Wire.size(in));
+        return () -> unloaded.put(number, stored);
       } else if (tag == 'L') {
         long number = in.readLong();
         return () -> unloaded.remove(number);
@@ -149,13 +157,14 @@ public final class HostRecords {
     });
   }
 
-  private static byte[] record(long number, Unloaded rest) {
-    return record('U', rest, (same, out) -> {
+  private static byte[] record(long number, Stored stored) {
+    return record('U', stored.rest(), (same, out) -> {
       Wire.unloading(number, out);
       out.writeLong(same.version());
       out.writeLong(same.decided().number());
       out.writeBoolean(same.led());
-      out.writeInt(same.code());
+      out.writeInt(0); // e2ad90da takes it for other code than its own, and starts the replica
+      Wire.size(stored.bytes(), out);
     });
   }
 
@@ -205,14 +214,16 @@ public final class HostRecords {
     append(record('E', number, (same, out) -> out.writeLong(same)));
   }
 
-  Optional<Unloaded> unloaded(long number) {
+  Optional<Stored> unloaded(long number) {
     return Optional.ofNullable(content.unloaded.get(number));
   }
 
   /** Without this record the replica would only start needlessly, so nothing waits for it. */
-  void unloaded(long number, Unloaded rest) {
-    content.unloaded.put(number, rest);
-    append(record(number, rest));
+  void unloaded(long number, Unloaded rest, long stateBytes) {
+    Stored stored = new Stored(rest, entries().has(Feature.UNLOADED_SIZES)
+        ? OptionalLong.of(stateBytes) : OptionalLong.empty());
+    content.unloaded.put(number, stored);
+    append(record(number, stored));
     rewriteIfLong();
   }
 
@@ -250,7 +261,7 @@ public final class HostRecords {
         version = page.version();
       }
       content.created.values().forEach(replica -> append(record(replica)));
-      content.unloaded.forEach((number, rest) -> append(record(number, rest)));
+      content.unloaded.forEach((number, stored) -> append(record(number, stored)));
       rewriteAt = Math.max(LEAST_REWRITE.in(context.settings()), 2 * bytes);
       afterSync(() -> drop(checkpoint));
     } catch (StorageException e) {

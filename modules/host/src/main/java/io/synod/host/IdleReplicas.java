@@ -1,6 +1,8 @@
 package io.synod.host;
 
 import io.synod.api.plugin.FixedLimit;
+import io.synod.host.replica.Unloaded;
+import io.synod.peers.timing.Schedule;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 final class IdleReplicas {
   /** Longer than a round: a peer that is still awake would start it again at once. */
   private static final FixedLimit LEAST_IDLE_MILLIS = new FixedLimit(5_000, 2_000);
+  /** The same while the heap is short: as little as outlasts the round of a peer. */
+  private static final long FOR_ROOM_NANOS = 2 * Schedule.STEADY_ROUND_NANOS;
   private static final int UNLOADED_AT_ONCE = 200;
   /** A replica that has refused is left alone for so many times the least idle time. */
   private static final int PAUSES = 6;
@@ -36,7 +40,7 @@ final class IdleReplicas {
   }
 
   /** One that refuses does not count for a while, since it may never agree. */
-  void unloadSome() {
+  void unloadSome(Unloaded.Terms terms) {
     long now = context.clock().nanos();
     askedAt.entrySet().stream().takeWhile(asked -> now - asked.getValue() >= PAUSES * leastNanos)
         .map(Map.Entry::getKey).toList().forEach(this::touch);
@@ -46,9 +50,32 @@ final class IdleReplicas {
       if (now - next.getValue() < leastNanos) {
         return;
       }
-      next.getKey().unload(next.getValue());
+      next.getKey().unload(next.getValue(), terms);
       askedAt.put(next.getKey(), now);
       oldest.remove();
+    }
+  }
+
+  /** Asks those with large states to unload, however few replicas the host has. */
+  void makeRoom(Unloaded.Terms terms) {
+    StateRoom room = context.environment().room();
+    long excess = room.excess();
+    if (excess <= 0) {
+      return;
+    }
+    long now = context.clock().nanos();
+    Map<LocalReplica, Long> candidates = new LinkedHashMap<>(since);
+    candidates.putAll(askedAt);
+    for (Map.Entry<LocalReplica, Long> next : candidates.entrySet()) {
+      LocalReplica replica = next.getKey();
+      long bytes = room.bytesOf(replica.copy().number());
+      if (excess > 0 && bytes > StateRoom.SMALL_BYTES && now - next.getValue() >= FOR_ROOM_NANOS) {
+        replica.unload(now - FOR_ROOM_NANOS, terms);
+        excess -= bytes;
+        since.remove(replica);
+        askedAt.remove(replica);
+        askedAt.put(replica, now);
+      }
     }
   }
 }

@@ -143,10 +143,6 @@ final class LocalReplica implements ReplicaPlan.Link {
     return !isWaiting() && lastReport().health().isReady();
   }
 
-  boolean hasEnded() {
-    return stage instanceof Ended;
-  }
-
   boolean isWaiting() {
     return stage instanceof Waiting;
   }
@@ -168,23 +164,17 @@ final class LocalReplica implements ReplicaPlan.Link {
     reviewStanding();
   }
 
-  /** It is unloaded, but the host shall start it and wait for it, as after any restart. */
-  void mistrust() {
-    stage = new Waiting();
-    report = ReplicaReport.WAITING;
-    standing = Standing.STARTING;
-  }
-
   /** Asks its node to stop, which may refuse. */
-  void unload(long idleSinceNanos) {
+  void unload(long idleSinceNanos, Unloaded.Terms terms) {
     if (stage instanceof Started started) {
       HostContext.Running loop = started.loop();
       stage = new Unloading(loop, Optional.empty(), new ArrayList<>());
-      loop.post(replica -> {
-        Optional<Unloaded> rest = loop.code().flatMap(replica::asUnloaded)
-            .filter(any -> loop.unload(idleSinceNanos));
-        context.environment().post(() -> onUnloading(started, rest));
-      });
+      Consumer<Optional<Unloaded>> answer =
+          rest -> context.environment().post(() -> onUnloading(started, rest));
+      loop.post(replica -> replica.asUnloaded(terms).ifPresentOrElse(
+          before -> loop.weigh(() -> answer.accept(
+              replica.asUnloaded(terms.evenIfSlow()).filter(any -> loop.unload(idleSinceNanos)))),
+          () -> answer.accept(Optional.empty())));
     }
   }
 

@@ -7,6 +7,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.ReplicaReport;
+import io.synod.host.replica.Unloaded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * The replicas of this host. Only the directory adds and removes them; no message does. They are
- * started a few at a time, and at once when somebody needs one. Those that are unloaded start only
- * then.
+ * started a few at a time, and at once when somebody needs one, if the heap has room. Those that
+ * are unloaded start only then, or to be checked.
  */
 final class ReplicaTable {
   /** A replica that has found no leader by then makes room for the next one. */
@@ -57,18 +58,22 @@ final class ReplicaTable {
   /** The numbers of the copies that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
   private final IdleReplicas idle;
-  private final CodeSamples samples = new CodeSamples();
+  private final LoadQueue queue;
+  private final ReplicaChecks checks;
   /** The last level that the replicas have been told, or are about to be. */
   private int level;
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
-      Predicate<GroupEntry> mayStart, Supplier<StateMachine> masters) {
+      Predicate<GroupEntry> mayStart, Predicate<GroupEntry> mayWork,
+      Supplier<StateMachine> masters) {
     this.context = context;
     this.records = records;
     this.owner = owner;
     this.mayStart = mayStart;
     this.masters = masters;
     this.idle = new IdleReplicas(context);
+    this.queue = new LoadQueue(context);
+    this.checks = new ReplicaChecks(context, mayStart.and(mayWork));
   }
 
   /** After the replay: a crash may have interrupted removals. */
@@ -121,9 +126,12 @@ final class ReplicaTable {
     LocalReplica replica = new LocalReplica(context, owner, group, copy,
         records.created().containsKey(copy.number())
             ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW);
-    records.unloaded(copy.number()).filter(rest -> !samples.takes(replica, rest.code()))
-        .ifPresent(replica::rest);
+    records.unloaded(copy.number()).ifPresent(stored -> {
+      context.environment().room().stored(copy.number(), stored.bytes());
+      replica.rest(stored.rest());
+    });
     if (replica.unloaded().isPresent()) {
+      checks.stored(replica);
       context.environment().staysUnloaded(group, copy);
     }
     return replica;
@@ -134,6 +142,8 @@ final class ReplicaTable {
     unresolved.remove(replica);
     waiting.remove(replica);
     awaited.remove(replica);
+    queue.remove(replica);
+    checks.forget(replica);
     if (replica.retire()) {
       erase(replica.copy().number());
     }
@@ -142,6 +152,7 @@ final class ReplicaTable {
 
   void ended(LocalReplica replica) {
     startedAt.remove(replica);
+    checks.forget(replica);
     idle.touch(replica);
     if (!byNumber.containsKey(replica.copy().number())) {
       erase(replica.copy().number());
@@ -149,7 +160,9 @@ final class ReplicaTable {
       waiting.add(replica);
       need(replica);
     } else if (replica.unloaded().isPresent()) {
-      records.unloaded(replica.copy().number(), replica.unloaded().get());
+      records.unloaded(replica.copy().number(), replica.unloaded().get(),
+          context.environment().room().bytesOf(replica.copy().number()));
+      checks.unloaded(replica);
     } else if (replica.waitsForSpace()) {
       withoutSpace.add(replica);
     }
@@ -206,21 +219,31 @@ final class ReplicaTable {
     idle.touch(replica);
     replica.afterUnloading(() -> need(replica));
     if (replica.isStartable() && mayStart(replica)) {
-      long number = replica.copy().number();
-      records.loaded(number);
-      boolean fresh = !records.created().containsKey(number);
-      if (fresh) {
-        records.add(new HostRecords.Created(
-            number, replica.group().id().name(), Incarnation.random(context.random())),
-            replica::recorded);
-      }
       waiting.remove(replica);
       awaited.remove(replica);
-      startedAt.put(replica, context.clock().nanos());
-      replica.start(records.created().get(number).incarnation(), fresh, records.entries()::level,
-          replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
+      if (queue.admits(replica)) {
+        begin(replica);
+      }
     }
     return replica.running();
+  }
+
+  private void begin(LocalReplica replica) {
+    long number = replica.copy().number();
+    records.loaded(number);
+    boolean fresh = !records.created().containsKey(number);
+    if (fresh) {
+      records.add(new HostRecords.Created(
+          number, replica.group().id().name(), Incarnation.random(context.random())),
+          replica::recorded);
+    }
+    waiting.remove(replica);
+    awaited.remove(replica);
+    checks.starts(replica);
+    unsettled.add(replica);
+    startedAt.put(replica, context.clock().nanos());
+    replica.start(records.created().get(number).incarnation(), fresh, records.entries()::level,
+        replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
   }
 
   /** As {@link #need}, but a busy host only queues it. */
@@ -246,18 +269,18 @@ final class ReplicaTable {
     return mayStart.test(replica.group());
   }
 
-  private void startAllThatRan(int code) {
-    for (LocalReplica replica : byNumber.values()) {
-      if (replica.unloaded().filter(rest -> rest.code() == code).isPresent()) {
-        replica.mistrust();
-        waiting.add(replica);
-        unsettled.add(replica);
-      }
-    }
+  /** What the host tells others about it. One that waits for room may be behind its group. */
+  ReplicaReport reportOf(LocalReplica replica) {
+    ReplicaReport report = checks.reportOf(replica);
+    return !queue.has(replica) ? report
+        : queue.refusal(replica).map(ReplicaReport::stopped).orElseGet(report::asUnchecked);
+  }
+
+  LoadQueue queue() {
+    return queue;
   }
 
   void reported(LocalReplica replica) {
-    samples.review(this::startAllThatRan);
     unsettled.add(replica);
     idle.touch(replica);
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
@@ -280,6 +303,7 @@ final class ReplicaTable {
 
   /** Hosts have failed or returned, or this one has run out of space or has some again. */
   void onLiveness() {
+    checks.onLiveness();
     byNumber.values().forEach(this::tellSoon);
   }
 
@@ -328,6 +352,17 @@ final class ReplicaTable {
         .forEach(loop -> loop.post(HostedReplica::resolveVariant));
   }
 
+  private void unloadSome() {
+    if (records.entries().has(Feature.UNLOADED_REPLICAS)) {
+      Unloaded.Terms terms =
+          new Unloaded.Terms(false, records.entries().has(Feature.UNLOADED_SIZES));
+      idle.makeRoom(queue.isEmpty() ? terms : terms.evenIfSlow());
+      if (!context.environment().isBusy()) {
+        idle.unloadSome(terms);
+      }
+    }
+  }
+
   void tick(long intervalNanos) {
     long now = context.clock().nanos();
     for (Iterator<Long> next = startedAt.values().iterator(); next.hasNext();) {
@@ -336,11 +371,13 @@ final class ReplicaTable {
         next.remove();
       }
     }
-    samples.review(this::startAllThatRan);
+    queue.admitMore(this::begin);
     startMore();
-    if (records.entries().has(Feature.UNLOADED_REPLICAS) && !context.environment().isBusy()) {
-      idle.unloadSome();
+    checks.review();
+    if (queue.isEmpty() && !context.environment().isBusy()) {
+      checks.next(intervalNanos, startedAt.size()).forEach(this::need);
     }
+    unloadSome();
     int rate = context.environment().isBusy() ? TOLD_WHILE_BUSY : TOLD_PER_SECOND;
     long left = Math.max(1, rate * intervalNanos / Duration.ofSeconds(1).toNanos());
     for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {

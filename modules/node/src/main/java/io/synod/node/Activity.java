@@ -152,11 +152,14 @@ public final class Activity {
     return isAsleep() && (hasRequests() || !settled && unsettled().isEmpty());
   }
 
-  /** Whether it sleeps with nothing to wait for, and a restart would be quick and lose nothing. */
+  /** Whether it sleeps with nothing to wait for, and a restart would lose nothing. */
   public boolean couldRestart() {
     return keepsVotes && isAsleep() && settled && !hasRequests() && unsettled().isEmpty()
-        && replication.time().untilDeadline().isEmpty() && replication.calls().isIdle()
-        && replication.calls().workedNanos() < QUICK_MACHINE_NANOS;
+        && replication.time().untilDeadline().isEmpty() && replication.calls().isIdle();
+  }
+
+  public boolean wouldRestartQuickly() {
+    return replication.calls().workedNanos() < QUICK_MACHINE_NANOS;
   }
 
   public boolean isAsleep() {

@@ -492,6 +492,10 @@ public final class NodeCore implements MessageHandler {
     return report;
   }
 
+  public boolean isTakingSnapshot() {
+    return state.snapshots().isRunning();
+  }
+
   /** Takes a snapshot now; false if another one is running or decisions are held back. */
   public boolean snapshot(Snapshots.Writing then) {
     return state.snapshots().take(then);

@@ -165,8 +165,12 @@ public final class SnapshotPolicy {
     SnapshotReason.of(facts(now, backsOff), isOwnTurn).ifPresent(begin);
   }
 
+  public boolean isRunning() {
+    return state instanceof Running;
+  }
+
   private boolean mayBegin() {
-    return !(state instanceof Running) && snapshotSource.quiet();
+    return !isRunning() && snapshotSource.quiet();
   }
 
   private SnapshotReason.Facts facts(long now, boolean backsOff) {

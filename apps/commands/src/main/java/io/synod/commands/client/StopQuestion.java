@@ -28,10 +28,16 @@ public final class StopQuestion {
 
   /** Prints the answer, and ends the command unless that is yes. */
   public int ask(String name, Supplier<AdminClient> port, boolean json, PrintWriter out) {
+    return ask(name, "", port, json, out);
+  }
+
+  /** The same with further parameters of the route, each of which begins with {@code &}. */
+  public int ask(
+      String name, String parameters, Supplier<AdminClient> port, boolean json, PrintWriter out) {
     if (seconds < 0) {
       throw CommandFailedException.usage("--wait: expected a number from 0, not " + seconds);
     }
-    JsonNode answer = await(request(name), port.get(), json);
+    JsonNode answer = await(request(name) + parameters, port.get(), json);
     if (json) {
       JsonLine line = new JsonLine();
       answer.properties().forEach(field -> line.put(field.getKey(), field.getValue()));

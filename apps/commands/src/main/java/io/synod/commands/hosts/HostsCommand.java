@@ -65,6 +65,9 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
     table.print(host.out());
     hosts.forEach(each -> Stream.of("problem", "warning").filter(each::hasNonNull).forEach(
         kind -> host.out().println(each.path("name").asText() + ": " + each.path(kind).asText())));
+    hosts.valueStream().filter(each -> each.path("unchecked").asInt() > 0)
+        .forEach(each -> host.out().println(each.path("name").asText() + ": "
+            + each.path("unchecked").asInt() + " of its unloaded replicas are not checked yet"));
     if (master.isNull()) {
       host.out().println(
           "this host has not heard of the placement service yet: see 'synod status'");

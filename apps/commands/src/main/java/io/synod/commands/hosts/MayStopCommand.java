@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -21,12 +22,17 @@ final class MayStopCommand implements Callable<Integer> {
   @Parameters(paramLabel = "HOST", description = "the name of the host")
   private String name;
 
+  @Option(names = "--trust-unchecked",
+      description = "counts unloaded replicas as working before their hosts have checked them")
+  private boolean trustsUnchecked;
+
   @Mixin
   private StopQuestion question;
 
   @Override
   public Integer call() {
     HostConnection host = HostConnection.of(spec);
-    return question.ask(name, host::client, host.printsJson(), host.out());
+    return question.ask(name, trustsUnchecked ? "&trustUnchecked=1" : "", host::client,
+        host.printsJson(), host.out());
   }
 }

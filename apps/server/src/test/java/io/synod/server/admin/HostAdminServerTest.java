@@ -104,6 +104,16 @@ class HostAdminServerTest {
   }
 
   @Test
+  void anOperatorCanOverruleOnlyTheUncheckedReplicas() {
+    port.host.addUnchecked("e");
+    assertThat(run(port.address(), "hosts may-stop h3"))
+        .startsWith("1").contains("replicas of 1 of its groups", "--trust-unchecked");
+    assertThat(run(port.address(), "hosts list")).contains("h1: 1 of its unloaded replicas");
+    assertThat(run(port.address(), "hosts may-stop h3 --trust-unchecked")).startsWith("0");
+    assertThat(run(port.address(), "hosts may-stop h2 --trust-unchecked")).startsWith("1");
+  }
+
+  @Test
   void aHostThatGroupsNeedMayNotStop() {
     assertThat(port.send("GET", "/may-stop", "").statusCode()).isEqualTo(409);
     assertThat(run(port.address(), "hosts may-stop h2"))

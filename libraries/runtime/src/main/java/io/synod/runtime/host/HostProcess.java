@@ -29,6 +29,7 @@ import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.Request;
 import io.synod.host.ShapeRules;
+import io.synod.host.StateRoom;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
@@ -344,6 +345,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public StateRoom room() {
+    return parts.states();
+  }
+
+  @Override
   public void staysUnloaded(GroupEntry group, Copy copy) {
     lines.openUnloaded(group, copy);
   }
@@ -354,6 +360,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       lines.end(number); // may run callbacks
       try {
         store.erase(number);
+        parts.states().erased(number);
         then.run();
       } catch (StorageException e) {
         fail(e);

@@ -29,6 +29,7 @@ import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.monitor.StateHeap;
 import io.synod.runtime.store.Stores;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -41,7 +42,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /** What the replicas of a host share, and where each gets what is its own. Thread-safe. */
@@ -66,7 +66,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final ThreadLocal<KryoCodec> codecs;
   private final SecureRandom random = new SecureRandom();
   private final HeapWatch heap = MachineSpace.heapWatch();
-  private final AtomicLong stateBytes = new AtomicLong();
+  private final StateHeap.OfHost states = StateHeap.open();
   private final ProcessCounts counts = new ProcessCounts();
   private final HostBudget budget;
   /** When the last review of the budget has ended; empty while one runs. */
@@ -184,9 +184,14 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   }
 
   @Override
+  public StateHeap.OfHost states() {
+    return states;
+  }
+
+  @Override
   public Commons commons(ReplicaPlan plan, NodeBudget own) {
     return new Commons(codecs::get, random, unused -> new Lane(background), own, heap,
-        plan.group().isMaster() ? new ProcessCounts() : counts, stateBytes);
+        plan.group().isMaster() ? new ProcessCounts() : counts);
   }
 
   @Override
@@ -247,6 +252,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
 
   @Override
   public void close() {
+    states.close();
     pool.close();
     callbacks.close();
   }

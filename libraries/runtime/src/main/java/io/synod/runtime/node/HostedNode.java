@@ -6,7 +6,6 @@ import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Release;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Slot;
@@ -41,6 +40,7 @@ import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.monitor.ReplicaShare;
+import io.synod.runtime.node.monitor.StateHeap;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
@@ -52,7 +52,6 @@ import io.synod.serving.host.ServingReplica;
 import io.synod.serving.space.QueueSpace;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,10 +82,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private volatile NodeHandle handle;
-  private volatile String machineClass;
   private LogNode node;
   private Shutdown shutdown;
   private ReplicaShare share;
+  /** Null until the state is restored. */
+  private volatile StateScale scale;
   private Measurements measurements = Measurements.NONE;
   private boolean isUnloaded;
 
@@ -117,6 +117,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     CertificateWatch certificate();
 
     HostBudget budget();
+
+    StateHeap.OfHost states();
 
     Commons commons(ReplicaPlan plan, NodeBudget budget);
 
@@ -213,7 +215,6 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
         replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
-    machineClass = machine.getClass().getName();
     node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), commons);
     shutdown = new Shutdown(toString(), threads, node.resources());
@@ -231,6 +232,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         () -> GroupBackup.fits(config) ? replica.variant() : "",
         Optional.of(parts.client().group(plan.group().id().name())));
     node.whenRestored(() -> {
+      scale = new StateScale(parts.states(), plan.copy().number(), node);
       line.loaded(handle);
       started.complete(new Started(plan.group().id(), line.handle(), line.watching(node.clients()),
           (backup, time) -> handle.holdForBackup(machine, backup, time)));
@@ -262,6 +264,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   private void ended(Optional<Throwable> failure) {
     budget.leave();
+    parts.states().stopped(plan.copy().number());
     if (shutdown != null) {
       shutdown.ended(failure);
       share.leave();
@@ -331,9 +334,17 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   @Override
-  public Optional<Integer> code() {
-    return Optional.ofNullable(handle).flatMap(NodeHandle::codeVersion)
-        .map(version -> Objects.hash(Release.current().toString(), machineClass, version));
+  public boolean isRestored() {
+    return scale != null;
+  }
+
+  @Override
+  public void weigh(Runnable then) {
+    if (isRestored() && !node.isInUse()) {
+      scale.weigh(() -> threads.loop().post(then::run)); // after the end of that call
+    } else {
+      then.run();
+    }
   }
 
   @Override

@@ -185,8 +185,7 @@ final class LogNode implements NodeKind<Node> {
         concerns -> addWarnings(concerns, hidden), inHost, worker,
         storage().durable() ? output().readOn(environment.snapshots()::atStore)
             : JournaledLog.NONE));
-    extras = new MachineExtras(core.replication().calls(), layers.machine(), layers.snapshots(),
-        environment.commons().stateBytes());
+    extras = new MachineExtras(core.replication().calls(), layers.machine(), layers.snapshots());
     output().connect(passives, core.peers()::sendsTo, measurements);
     output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
@@ -273,6 +272,10 @@ final class LogNode implements NodeKind<Node> {
   /** Whether the application listens, or waits for an answer. */
   boolean isInUse() {
     return notifier.hasListeners() || !requests.waiting().isEmpty();
+  }
+
+  MachineExtras extras() {
+    return extras;
   }
 
   NodeCore core() {
@@ -418,7 +421,6 @@ final class LogNode implements NodeKind<Node> {
 
   private void releaseCallers() {
     notifier.ended();
-    extras.close();
     core.replication().rejectUnsent();
     requests.waiting().giveUpAll();
   }

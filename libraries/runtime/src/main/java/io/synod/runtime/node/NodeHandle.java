@@ -226,10 +226,6 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit, Timed
     return ask(query -> query.answer(core.replication().limits().valid()));
   }
 
-  Optional<String> codeVersion() {
-    return machine.extras().codeVersion();
-  }
-
   @Override
   public boolean ignoresDataLimit() {
     return machine.extras().ignoresDataLimit();

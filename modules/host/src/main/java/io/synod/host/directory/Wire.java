@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,7 +28,8 @@ import java.util.TreeMap;
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
  * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
- * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies.
+ * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies and the sizes
+ * of unloaded states.
  * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
@@ -144,6 +146,16 @@ public final class Wire {
     Out out = (Out) stream;
     out.needed = Math.max(out.needed, UNLOADING);
     out.writeLong(replica);
+  }
+
+  /** The size of an unloaded state. */
+  public static void size(OptionalLong bytes, DataOutputStream out) throws IOException {
+    added(SITES, bytes.orElse(-1), -1L, (same, to) -> to.writeLong(same), out);
+  }
+
+  public static OptionalLong size(DataInputStream in) throws IOException {
+    long bytes = added(SITES, in, -1L, DataInputStream::readLong);
+    return bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes);
   }
 
   static void floor(long floor, DataOutputStream out) throws IOException {

@@ -32,6 +32,7 @@ import io.synod.node.Activity.Pace;
 import io.synod.node.NodeCore;
 import io.synod.node.status.StatusReport;
 import io.synod.peers.fitness.MemberFacts;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -382,16 +383,24 @@ public final class HostedReplica implements MessageHandler {
 
   /**
    * Empty unless the node could stop now, and start again for its next request. All peers must have
-   * the same log, so a group in which one is behind always has a node that knows it. A group with a
-   * master would need that for the start.
+   * the same log, or be missed in the record, so that somebody calls one that is behind. A group
+   * with a master would need that for the start.
    */
-  public Optional<Unloaded> asUnloaded(int code) {
+  public Optional<Unloaded> asUnloaded(Unloaded.Terms terms) {
     GroupEntry group = variant.entry();
+    List<NodeId> missed =
+        List.copyOf(group.layout().hosts().stream().filter(host.liveness()::isDown).toList());
     boolean mayStop = reported.resting() && reported.health().equals(Health.GOOD)
-        && activity.couldRestart() && mayWaitWithRounds() && isIntroduced()
-        && !group.usesMaster() && group.shape().resolved().isPresent();
-    return Optional.of(new Unloaded(group.version(), log.decided(), log.leading(), code))
+        && activity.couldRestart() && (terms.slow() || activity.wouldRestartQuickly())
+        && mayWaitWithRounds() && !group.usesMaster() && group.shape().resolved().isPresent()
+        && (missed.isEmpty() ? isIntroduced() : terms.missingHosts() && hasMetAllBut(missed));
+    return Optional.of(new Unloaded(group.version(), log.decided(), log.leading(), missed))
         .filter(any -> mayStop);
+  }
+
+  private boolean hasMetAllBut(List<NodeId> hosts) {
+    return !keeper.isMoving() && !hasSuccessor() && !peers.any(
+        peer -> !hosts.contains(peer.copy().host()) && !peer.isVouchedFor(host.liveness()));
   }
 
   /** As {@link NodeCore#beforeDeletion}. */

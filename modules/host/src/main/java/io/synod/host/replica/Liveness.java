@@ -53,7 +53,7 @@ public record Liveness(Map<NodeId, Presence> hosts, Map<NodeId, Condition> condi
   }
 
   /** Whether that host and this one have heard each other. */
-  boolean isConnected(NodeId host) {
+  public boolean isConnected(NodeId host) {
     return of(host) instanceof Up up && up.mutual();
   }
 

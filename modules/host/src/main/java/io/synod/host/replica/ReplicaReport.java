@@ -15,14 +15,18 @@ import java.util.Optional;
  *     shape
  * @param ownProblem whether the problem is one of this replica, and not of its group. Only its own
  *     host knows that
+ * @param unchecked whether only the record of an unloaded replica says that it is ready
  */
-public record ReplicaReport(State state, boolean resting, Health health, boolean ownProblem) {
+public record ReplicaReport(
+    State state, boolean resting, Health health, boolean ownProblem, boolean unchecked) {
   public static final ReplicaReport WAITING = new ReplicaReport(State.WAITING, true, Health.GOOD);
   public static final ReplicaReport STARTING =
       new ReplicaReport(State.LEADERLESS, false, Health.failing("it is starting"));
   private static final int MAX_TEXT = 1_000;
   /** The message has room for one text. */
   private static final String WARNING = "warning: ";
+  /** The text of an unchecked replica. It goes as WAITING, which no release counts as a voter. */
+  private static final String UNCHECKED = "unchecked: ";
 
   /** WAITING is before the start. An auxiliary counts as FOLLOWING. */
   public enum State { WAITING, LEADERLESS, FOLLOWING, LEADING, STOPPED }
@@ -34,6 +38,16 @@ public record ReplicaReport(State state, boolean resting, Health health, boolean
 
   public ReplicaReport(State state, boolean resting, Health health) {
     this(state, resting, health, state == State.STOPPED);
+  }
+
+  public ReplicaReport(State state, boolean resting, Health health, boolean ownProblem) {
+    this(state, resting, health, ownProblem, false);
+  }
+
+  /** A problem says more. */
+  public ReplicaReport asUnchecked() {
+    return health.isReady() && state != State.WAITING
+        ? new ReplicaReport(state, resting, Health.GOOD, false, true) : this;
   }
 
   private static String shortened(String text) {
@@ -71,16 +85,20 @@ public record ReplicaReport(State state, boolean resting, Health health, boolean
   }
 
   public void writeTo(DataOutputStream out) throws IOException {
-    Wire.constant(state, out);
+    Wire.constant(unchecked ? State.WAITING : state, out);
     out.writeBoolean(resting);
-    out.writeUTF(health.problem().or(() -> health.warning().map(WARNING::concat)).orElse(""));
+    out.writeUTF(unchecked ? UNCHECKED + state
+        : health.problem().or(() -> health.warning().map(WARNING::concat)).orElse(""));
   }
 
   public static ReplicaReport readFrom(DataInputStream in) throws IOException {
     State state = Wire.constant(in, State.class);
     boolean resting = in.readBoolean();
     String text = in.readUTF();
-    if (text.startsWith(WARNING)) {
+    if (state == State.WAITING && text.startsWith(UNCHECKED)) {
+      return new ReplicaReport(State.valueOf(text.substring(UNCHECKED.length())), resting,
+          Health.GOOD).asUnchecked();
+    } else if (text.startsWith(WARNING)) {
       return new ReplicaReport(state, resting,
           new Health(Optional.empty(), Optional.of(text.substring(WARNING.length()))));
     } else if (state == State.LEADERLESS && text.isEmpty()) { // earlier releases give no reason

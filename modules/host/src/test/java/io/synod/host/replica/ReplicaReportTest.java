@@ -20,6 +20,18 @@ class ReplicaReportTest {
   }
 
   @Test
+  void anUncheckedReplicaIsWaitingForEarlierReleases() {
+    ReplicaReport report =
+        new ReplicaReport(ReplicaReport.State.LEADING, true, Health.GOOD).asUnchecked();
+    byte[] bytes = Wire.encode(report, ReplicaReport::writeTo);
+
+    assertThat(Wire.decode(bytes, ReplicaReport::readFrom)).isEqualTo(report);
+    List<Object> fields =
+        Wire.decode(bytes, in -> List.of(in.readUTF(), in.readBoolean(), in.readUTF()));
+    assertThat(fields).startsWith("WAITING");
+  }
+
+  @Test
   void theHealthOfAnAwakeReplicaReachesOtherHosts() {
     Health warned = new Health(Optional.empty(), Optional.of("the change waits"));
     for (Health health : List.of(Health.GOOD, Health.failing("no leader"), warned)) {

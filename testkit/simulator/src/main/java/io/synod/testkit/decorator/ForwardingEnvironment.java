@@ -10,6 +10,7 @@ import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.Request;
 import io.synod.host.ShapeRules;
+import io.synod.host.StateRoom;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
@@ -122,6 +123,11 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   @Override
   public void staysUnloaded(GroupEntry group, Copy copy) {
     inner.staysUnloaded(group, copy);
+  }
+
+  @Override
+  public StateRoom room() {
+    return inner.room();
   }
 
   @Override

@@ -29,7 +29,7 @@ public enum Aspect {
           "GoalChoosesFit", "GoalReplacesUnfit", "LaggingLeaderLeaves", "OverloadIsRefused",
           "LeadersWorkEnds", "LastReplicaIsKept", "SlowMachineCostsNothing",
           "SlowMachineIsReported", "OwnJournalIsApplied", "PlanAgrees", "ServingHasQuorum",
-          "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
+          "DamageIsFound", "NoFalseAlarm", "ToleratesWhatItSays", "WorkingGroupAvailable",
           "WritesAfterRest" -> PROGRESS;
       default -> SAFETY;
     };

@@ -199,7 +199,9 @@ public enum FaultKind {
   /** All nodes but the first members have no list of members, and may not bootstrap. */
   JOINERS_WITHOUT_LIST,
   /** A new cluster begins with a filled state machine, and empty members are added to it. */
-  IMPORTED_STATE;
+  IMPORTED_STATE,
+  /** A host restarts, and its unloaded replicas are damaged. The operator trusts the status. */
+  DAMAGED_REPLICA;
 
   /** The name for the command line. */
   public String label() {

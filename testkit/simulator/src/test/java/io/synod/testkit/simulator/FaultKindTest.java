@@ -39,7 +39,8 @@ class FaultKindTest {
   void eachFaultHappensWithoutAViolation(FaultKind kind) {
     long happened = 0;
     for (long seed = 1; seed <= SEEDS && happened == 0; seed++) {
-      Simulation subject = kind == FaultKind.SICK_HOST ? hosts() : Simulation.of(variant(kind));
+      Simulation subject = kind == FaultKind.SICK_HOST || kind == FaultKind.DAMAGED_REPLICA
+          ? hosts() : Simulation.of(variant(kind));
       SimulationReport report = subject.reconfigure(kind == FaultKind.JOINERS_WITHOUT_LIST)
           .seed(seed).seconds(4).load(2, 60).faults(Set.of(kind)).run();
       assertThat(report.violations()).as("%s", report).isEmpty();

@@ -11,6 +11,7 @@ import io.synod.tools.load.ProcessWork;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.scenario.Run;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,10 @@ record IdleGroups(Run run, long millis) {
   private static final long UNLOADING_MILLIS = 7_000;
   private static final int CREATED_AT_ONCE = 250;
   private static final int WOKEN = 21;
+  private static final Duration CHECK_LIMIT = Duration.ofHours(1);
+  private static final long CHECK_PROBE_MILLIS = 2_000;
+
+  private record Cost(double processorPercent, double messagesPerSecond) {}
 
   void measure(List<Integer> sizes) throws Exception {
     int otherThreads = threads();
@@ -34,14 +39,19 @@ record IdleGroups(Run run, long millis) {
     for (int size : sizes) {
       List<String> groups = create(hosts, before, size);
       before = size;
-      hosts.cluster.awaitRest();
-      Wait.pause(size > STAY_LOADED ? UNLOADING_MILLIS : 0);
-      idle(hosts, size);
+      awaitUnloading(hosts, size);
+      Cost cost = idle(hosts);
+      send(size, "idle, % of one processor", cost.processorPercent());
+      send(size, "idle, messages/s", cost.messagesPerSecond());
       send(size, "idle, threads", threads() - otherThreads);
       send(size, "idle, KB of heap per replica",
           (heap() - emptyHeap) / 1e3 / (ManyGroups.SERVERS * size));
       wake(hosts, groups);
       restart(hosts, groups);
+      check(hosts, size);
+      send(size, "checked, % of one processor", idle(hosts).processorPercent());
+      send(size, "checked, KB of heap per replica",
+          (heap() - emptyHeap) / 1e3 / (ManyGroups.SERVERS * size));
     }
   }
 
@@ -70,15 +80,36 @@ record IdleGroups(Run run, long millis) {
     send(groups.size(), "ms for the first command of an idle group", Numbers.median(millis));
   }
 
-  private void idle(CountedHosts hosts, int size) throws InterruptedException {
+  private Cost idle(CountedHosts hosts) throws InterruptedException {
     Wait.pause(millis); // the compiler of the JVM ends its work
     long messages = hosts.messages();
     long processor = ProcessWork.cpuNanos();
     long start = System.nanoTime();
     Wait.pause(millis);
     double seconds = Run.secondsSince(start);
-    send(size, "idle, % of one processor", (ProcessWork.cpuNanos() - processor) / 1e7 / seconds);
-    send(size, "idle, messages/s", (hosts.messages() - messages) / seconds);
+    return new Cost((ProcessWork.cpuNanos() - processor) / 1e7 / seconds,
+        (hosts.messages() - messages) / seconds);
+  }
+
+  /** Restarts a host whose groups nobody uses, and ends when they rest after its check. */
+  private void check(CountedHosts hosts, int size) throws Exception {
+    awaitUnloading(hosts, size);
+    int last = ManyGroups.SERVERS - 1;
+    hosts.cluster.stop(last);
+    long start = System.nanoTime();
+    hosts.cluster.start(last);
+    int needing = Wait.until(CHECK_LIMIT, CHECK_PROBE_MILLIS,
+        () -> hosts.cluster.overview().needing(HostCluster.name(0)).size(), left -> left == 0);
+    if (needing > 0) {
+      throw new IllegalStateException("may-stop still refuses because of " + needing + " groups");
+    }
+    send(size, "restart, s until may-stop agrees", Run.secondsSince(start));
+    awaitUnloading(hosts, size);
+  }
+
+  private static void awaitUnloading(CountedHosts hosts, int size) throws InterruptedException {
+    hosts.cluster.awaitRest();
+    Wait.pause(size > STAY_LOADED ? UNLOADING_MILLIS : 0);
   }
 
   /** Ends when each replica at that host has applied its command again, and has answered a read. */

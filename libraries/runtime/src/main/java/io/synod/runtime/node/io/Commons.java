@@ -7,7 +7,6 @@ import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.snapshot.SnapshotThread;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -17,16 +16,15 @@ import java.util.random.RandomGenerator;
  *
  * @param codecs gives one that the calling thread may use
  * @param background makes an executor of that name, which runs one task after the other
- * @param stateBytes the heap that the states need together, as far as they say it
  */
 public record Commons(Supplier<KryoCodec> codecs, RandomGenerator random,
     Function<String, ExecutorService> background, NodeBudget budget, HeapWatch heap,
-    ProcessCounts counts, AtomicLong stateBytes) {
+    ProcessCounts counts) {
 
   /** For a single node. */
   public static Commons alone() {
     return new Commons(oneCodec(), new SecureRandom(), SnapshotThread::ownThread,
-        NodeBudget.alone(), MachineSpace.heapWatch(), new ProcessCounts(), new AtomicLong());
+        NodeBudget.alone(), MachineSpace.heapWatch(), new ProcessCounts());
   }
 
   static Supplier<KryoCodec> oneCodec() {

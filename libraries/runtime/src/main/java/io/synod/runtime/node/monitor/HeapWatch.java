@@ -70,7 +70,7 @@ public final class HeapWatch {
   }
 
   /** The JVM ignores the request if it was started with {@code -XX:+DisableExplicitGC}. */
-  private static boolean collect() {
+  static boolean collect() {
     long before = collections();
     System.gc();
     return collections() != before;

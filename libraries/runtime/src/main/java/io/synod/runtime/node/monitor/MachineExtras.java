@@ -1,40 +1,42 @@
 package io.synod.runtime.node.monitor;
 
+import com.google.common.io.CountingOutputStream;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.heap.HeapUse;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Keeps the last answers of {@link StateMachine.Extras}. Loop thread only, unless noted. */
 public final class MachineExtras {
   /** A restore needs up to 1.3 times the state, and the log needs some of the rest. */
   private static final int WARNING_PERCENT = 60;
-  /** Of the groups of a host, only those warn that have this part of all states. */
-  private static final int NOTABLE_PART = 16;
 
   private final MachineCalls calls;
   private final StateMachine machine;
   private final Snapshots snapshots;
-  private final AtomicLong ofProcess;
   private Optional<SnapshotInfo> askedAfter = Optional.empty();
   private boolean wasAsked;
   private long heapBytes;
+  private LongConsumer onSize = bytes -> {};
   private volatile boolean ignoresDataLimit;
-  private volatile Optional<String> codeVersion = Optional.empty();
 
-  private record Answers(long heapBytes, boolean ignoresDataLimit, String codeVersion) {}
+  private record Answers(long heapBytes, boolean ignoresDataLimit) {}
 
-  /** {@code ofProcess} counts the bytes of all states that share this node's heap. */
-  public MachineExtras(
-      MachineCalls calls, StateMachine machine, Snapshots snapshots, AtomicLong ofProcess) {
+  public MachineExtras(MachineCalls calls, StateMachine machine, Snapshots snapshots) {
     this.calls = calls;
     this.machine = machine;
     this.snapshots = snapshots;
-    this.ofProcess = ofProcess;
   }
 
   /** Asks the state machine, unless it was asked since the newest snapshot. */
@@ -46,30 +48,50 @@ public final class MachineExtras {
     askedAfter = snapshots.newest();
     calls.ask(Call.of("extras()", () -> {
       StateMachine.Extras extras = machine.extras();
-      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit(),
-          extras.codeVersion());
-    }, this::take).onFailure(thrown -> take(new Answers(0, false, ""))));
+      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit());
+    }, this::take).onFailure(thrown -> take(new Answers(0, false))));
   }
 
   private void take(Answers answers) {
-    count(answers.heapBytes);
+    heapBytes = answers.heapBytes;
     ignoresDataLimit = answers.ignoresDataLimit;
-    codeVersion = Optional.of(String.valueOf(answers.codeVersion));
+    onSize.accept(stateBytes());
   }
 
-  private void count(long bytes) {
-    ofProcess.addAndGet(bytes - heapBytes);
-    heapBytes = bytes;
+  /** As of the newest snapshot, whose length stands in if the state machine says nothing. */
+  public long stateBytes() {
+    return heapBytes > 0 || machine instanceof DiskStateMachine ? heapBytes
+        : askedAfter.map(SnapshotInfo::length).orElse(0L);
   }
 
-  /** Empty until the state machine has answered. Any thread. */
-  public Optional<String> codeVersion() {
-    return codeVersion;
+  /** The listener gets {@link #stateBytes} whenever the state machine has answered. */
+  public void onSize(LongConsumer listener) {
+    onSize = listener;
   }
 
-  /** The node has stopped. */
-  public void close() {
-    count(0);
+  /**
+   * Finds the size of the state as it is now, from a snapshot that is only counted: small commands
+   * can build a large state long before its first snapshot. No other snapshot may be under way.
+   *
+   * @param then gets nothing if the state is on disk, or the state machine has failed
+   */
+  public void weigh(Consumer<OptionalLong> then) {
+    if (machine instanceof DiskStateMachine) {
+      then.accept(OptionalLong.empty());
+      return;
+    }
+    calls.ask(Call.of("snapshot()", () -> {
+      SnapshotContent view = machine.snapshot();
+      try (CountingOutputStream out = new CountingOutputStream(OutputStream.nullOutputStream())) {
+        view.writeTo(out);
+        long told = machine.extras().heapBytes();
+        return OptionalLong.of(told > 0 ? told : out.getCount());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      } finally {
+        view.release();
+      }
+    }, then).onFailure(thrown -> then.accept(OptionalLong.empty())));
   }
 
   /** Any thread. */
@@ -79,14 +101,12 @@ public final class MachineExtras {
 
   /** The estimate is as old as the last snapshot, so the heap must confirm it. */
   public Optional<String> warning() {
-    long all = ofProcess.get();
     long heap = Runtime.getRuntime().maxMemory();
-    if (all < heap / 100 * WARNING_PERCENT || heapBytes < all / NOTABLE_PART
-        || HeapUse.now().used() < heap / 2) {
+    if (heapBytes < heap / 100 * WARNING_PERCENT || HeapUse.now().used() < heap / 2) {
       return Optional.empty();
     }
-    return Optional.of((all == heapBytes ? "the state needs" : "the states of this process need")
-        + " about " + (all >> 20) + " MB of a heap of " + (heap >> 20) + " MB, and a restore needs"
-        + " up to a third more. Give the node more memory (-Xmx), delete data, or keep it on disk");
+    return Optional.of("the state needs about " + (heapBytes >> 20) + " MB of a heap of "
+        + (heap >> 20) + " MB, and a restore needs up to a third more. Give the node more memory"
+        + " (-Xmx), delete data, or keep it on disk");
   }
 }

@@ -59,7 +59,7 @@ public final class FaultGroups {
 
   /** The kinds that a run has only on request. */
   public static Set<FaultKind> ofOperator() {
-    Set<FaultKind> kinds = EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.IMPORTED_STATE);
+    Set<FaultKind> kinds = EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.DAMAGED_REPLICA);
     kinds.remove(FaultKind.SLOW_MACHINE);
     return kinds;
   }

@@ -35,7 +35,7 @@ public final class Obstacles {
     boolean stable = options.processes().apply(options.variant()).stable();
     if (FaultGroups.ofPassives().contains(kind) && !traits.hasPassive()) {
       return Optional.of(NO_PASSIVES);
-    } else if (kind == FaultKind.SICK_HOST) {
+    } else if (kind == FaultKind.SICK_HOST || kind == FaultKind.DAMAGED_REPLICA) {
       return Optional.of("it needs hosts; add --hosts");
     } else if (FaultGroups.lasting().contains(kind) && options.script() != null) {
       return Optional.of("the run follows a script");

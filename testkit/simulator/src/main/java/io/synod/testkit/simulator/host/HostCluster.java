@@ -63,7 +63,8 @@ public final class HostCluster implements Subject {
     boolean isSmall = choice.on().contains(FaultKind.SMALL_LIMITS);
     Settings settings = Finalizing.beginningAt(level, Settings.DEFAULTS)
         .with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
-        .with(HostSettings.MAX_QUIESCENT, isSmall ? 0 : hosts.groups() * 2)
+        .with(HostSettings.MAX_QUIESCENT,
+            isSmall || choice.on().contains(FaultKind.DAMAGED_REPLICA) ? 0 : hosts.groups() * 2)
         .with(FixedLimit.TIMES_LEAST, isSmall ? 1 : 0);
     int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
     this.world = new HostWorld(options, hosts.with(choice::prepared),
@@ -184,6 +185,7 @@ public final class HostCluster implements Subject {
         List.of(finalizing.completion(), Phase.of(FaultKind.IDLE, faults, this::rest)));
     all.addAll(new HostProcedures(world, options, faults).phases());
     all.add(new SickHost(world).phase(faults));
+    all.add(new DamagedReplicas(world, faults).phase());
     return all;
   }
 

@@ -3,8 +3,10 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What a host has on its disk: two journals, and the snapshots of each replica. */
 final class HostDisk {
@@ -13,6 +15,7 @@ final class HostDisk {
   private final SimulatedDisk main;
   private final SimulatedDisk cold;
   private final SortedMap<Long, Stored> replicas = new TreeMap<>();
+  private final Set<Long> damaged = new TreeSet<>();
   private PrivateJournal own = new PrivateJournal();
 
   /** The part of one replica. A real host has only {@code snapshots}; the rest is for oracles. */
@@ -54,6 +57,11 @@ final class HostDisk {
   /** By their numbers. */
   SortedMap<Long, Stored> replicas() {
     return replicas;
+  }
+
+  /** The numbers of those whose start fails. */
+  Set<Long> damaged() {
+    return damaged;
   }
 
   Stored of(SimulatedGroup group, Copy copy) {

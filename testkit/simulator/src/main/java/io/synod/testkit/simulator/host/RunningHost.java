@@ -4,6 +4,7 @@ import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.NameClash;
 import io.synod.api.transport.PeerAddress;
@@ -12,6 +13,7 @@ import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.ShapeRules;
+import io.synod.host.StateRoom;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
@@ -49,6 +51,7 @@ final class RunningHost implements HostContext.Environment {
   private final SimulatedLoop loop;
   private final ComparisonBudget comparisons;
   private final HostGateway clients;
+  private final StateRoom room;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private final SimulatedTransport transport;
   private Optional<Arrived> arriving = Optional.empty();
@@ -78,6 +81,8 @@ final class RunningHost implements HostContext.Environment {
     this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
     this.clients = new HostGateway(world, this);
+    this.room = world.settings.get(FixedLimit.TIMES_LEAST) == 0 ? StateRoom.UNLIMITED
+        : new CrampedHeap(world.simulator.stream("heap " + name() + " " + world.simulator.now()));
   }
 
   ComparisonBudget comparisons() {
@@ -236,6 +241,11 @@ final class RunningHost implements HostContext.Environment {
   }
 
   @Override
+  public StateRoom room() {
+    return room;
+  }
+
+  @Override
   public void publish(Liveness hosts) {
     liveness = hosts;
     clients.known().changed(hosts);
@@ -264,6 +274,9 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public HostContext.Running start(ReplicaPlan plan) {
     host.starts(plan);
+    if (disk().damaged().contains(plan.copy().number())) {
+      return DamagedReplicas.failedStart(plan);
+    }
     if (plan.fresh() && afterCreation >= 0) {
       disk().main().stall(afterCreation + 1);
       world.simulator.after(

@@ -293,11 +293,6 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   }
 
   @Override
-  public Optional<Integer> code() {
-    return Optional.of(0);
-  }
-
-  @Override
   public boolean unload(long idleSinceNanos) {
     isUnloaded = !group.isInspected();
     if (isUnloaded) {

@@ -201,6 +201,10 @@ final class SimulatedGroup implements ViolationReporter {
     isInspected = true;
   }
 
+  void endInspection() {
+    isInspected = false;
+  }
+
   boolean isInspected() {
     return isInspected;
   }

@@ -47,18 +47,24 @@ final class ScriptedHosts implements NodeWatcher {
   }
 
   ScriptedHosts(List<Variant> variants, Alteration alteration, int founders, int seconds) {
-    this(variants, alteration, founders, seconds, 1);
+    this(variants, alteration, founders, seconds, 1, Settings.DEFAULTS);
   }
 
   ScriptedHosts(String variant, Alteration alteration, long seed) {
-    this(HostSimulations.variants(List.of(variant)), alteration, FOUNDERS, 2, seed);
+    this(HostSimulations.variants(List.of(variant)), alteration, FOUNDERS, 2, seed,
+        Settings.DEFAULTS);
   }
 
-  private ScriptedHosts(
-      List<Variant> variants, Alteration alteration, int founders, int seconds, long seed) {
+  /** With these keys of the hosts. */
+  ScriptedHosts(Settings settings, Alteration alteration) {
+    this(HostSimulations.variants(List.of("multi-paxos")), alteration, FOUNDERS, 2, 1, settings);
+  }
+
+  private ScriptedHosts(List<Variant> variants, Alteration alteration, int founders, int seconds,
+      long seed, Settings settings) {
     HostOptions options = new HostOptions(HOSTS, 1, variants, alteration, Optional.of(log::add));
     world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(seed)
-        .changeVariant(options.variants().size() > 1)), options, Settings.DEFAULTS, founders,
+        .changeVariant(options.variants().size() > 1)), options, settings, founders,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
     operator = new HostOperator(world);
     recovery = new HostRecovery(world, operator);
