@@ -175,7 +175,8 @@ class UnloadedGroupsTest {
       hosts.stop(3);
       Function<GroupId, StateMachine> counters = hosts.machines;
       hosts.machines = group -> {
-        if (group.name().equals("g2") && Thread.currentThread().getName().contains("h3")) {
+        if (group.name().equals("g2")
+            && Thread.currentThread().getName().contains(CounterHosts.name(3).name())) {
           throw new IllegalStateException("a faulty release");
         }
         return counters.apply(group);
