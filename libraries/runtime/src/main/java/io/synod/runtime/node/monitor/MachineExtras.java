@@ -61,7 +61,13 @@ public final class MachineExtras {
   /** As of the newest snapshot, whose length stands in if the state machine says nothing. */
   public long stateBytes() {
     return heapBytes > 0 || machine instanceof DiskStateMachine ? heapBytes
-        : askedAfter.map(SnapshotInfo::length).orElse(0L);
+        : inHeap(askedAfter.map(SnapshotInfo::length).orElse(0L));
+  }
+
+  /** A snapshot that is longer than all objects of the process is of data that is elsewhere. */
+  private static long inHeap(long snapshotBytes) {
+    Runtime process = Runtime.getRuntime();
+    return snapshotBytes > process.totalMemory() - process.freeMemory() ? 0 : snapshotBytes;
   }
 
   /** The listener gets {@link #stateBytes} whenever the state machine has answered. */
@@ -85,7 +91,7 @@ public final class MachineExtras {
       try (CountingOutputStream out = new CountingOutputStream(OutputStream.nullOutputStream())) {
         view.writeTo(out);
         long told = machine.extras().heapBytes();
-        return OptionalLong.of(told > 0 ? told : out.getCount());
+        return OptionalLong.of(told > 0 ? told : inHeap(out.getCount()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       } finally {

@@ -34,6 +34,8 @@ public final class StateHeap {
   /** A short heap takes this much in each period, because the loaded groups may all be busy. */
   private static final double OVERDRAFT = 0.05;
   private static final long PERIOD_NANOS = Durations.ELECTION;
+  /** So much may have been allocated since the last collection, and not count as used yet. */
+  private static final double YOUNG = 0.25;
   /** What a state of unknown size counts as, until it is loaded. */
   private static final double UNKNOWN = 1.0 / 256;
   /** A restore needs up to so many times the state. */
@@ -87,7 +89,7 @@ public final class StateHeap {
       return false;
     }
     long needed = (long) (RESTORE * (loading + bytes));
-    if (in(Phase.LOADED) + loading + bytes <= part(BUDGET) && leaves(needed, SHORT)) {
+    if (loaded() + loading + bytes <= part(BUDGET) && leaves(needed, SHORT)) {
       return true;
     }
     long now = nanos.getAsLong();
@@ -96,15 +98,22 @@ public final class StateHeap {
       periodBegan = now;
       overdrawn = 0;
     }
+    // Without other states it would wait in vain, and its size may be too high an estimate.
+    boolean isAlone = loaded() + loading <= part(OVERDRAFT);
     boolean admitted = (overdrawn == 0 || overdrawn + bytes <= part(OVERDRAFT))
-        && (leaves(needed, FULL) || collect() && leaves(needed, FULL));
+        && (isAlone || leaves(needed, FULL) || collect() && leaves(needed, FULL));
     overdrawn += admitted ? bytes : 0;
     return admitted;
   }
 
-  /** Young objects do not count as used yet, but the loaded states are there. */
+  /** The heap must confirm a large sum: a state machine may keep its data elsewhere. */
+  private long loaded() {
+    long said = in(Phase.LOADED);
+    return said <= part(YOUNG) ? said : Math.min(said, use.get().used() + part(YOUNG));
+  }
+
   private boolean leaves(long needed, double share) {
-    return Math.max(use.get().used(), in(Phase.LOADED)) + needed <= part(share);
+    return Math.max(use.get().used(), loaded()) + needed <= part(share);
   }
 
   /** Unloaded states count as used until they are collected. Returns false if it is too soon. */
@@ -192,7 +201,7 @@ public final class StateHeap {
     @Override
     public long excess() {
       synchronized (StateHeap.this) {
-        long beyond = in(Phase.LOADED) + in(Phase.LOADING) - part(BUDGET);
+        long beyond = loaded() + in(Phase.LOADING) - part(BUDGET);
         return shortUntil - nanos.getAsLong() > 0 ? Math.max(beyond, part(OVERDRAFT)) : beyond;
       }
     }

@@ -42,7 +42,8 @@ class StateHeapTest {
 
   @Test
   void beyondTheBudgetStatesLoadSlowlyAndOthersMustLeave() {
-    other.weighed(1, 48 * MB);
+    live = 48 * MB;
+    other.weighed(1, live);
     assertThat(host.reserve(unloaded(MB))).isTrue();
     assertThat(host.excess()).isNotPositive();
 
@@ -57,17 +58,21 @@ class StateHeapTest {
 
   @Test
   void aStateThatHasStoppedMakesRoom() {
-    other.weighed(1, 60 * MB);
+    live = 60 * MB;
+    other.weighed(1, live);
     long next = unloaded(30 * MB);
     assertThat(host.reserve(next)).isFalse();
 
     other.stopped(1);
+    garbage = live;
+    live = 0;
     assertThat(host.reserve(next)).isTrue();
   }
 
   @Test
   void whatTheApplicationUsesCountsButNotItsGarbage() {
     live = 85 * MB;
+    other.weighed(1, 10 * MB);
     long next = unloaded(10 * MB);
     assertThat(host.reserve(next)).isFalse();
     assertThat(host.reserve(unloaded(StateRoom.SMALL_BYTES))).isTrue();
@@ -76,6 +81,19 @@ class StateHeapTest {
     live = 0;
     nanos += Durations.WATCH;
     assertThat(host.reserve(next)).isTrue();
+  }
+
+  @Test
+  void aSumThatTheHeapDoesNotConfirmHoldsUpNoLoad() {
+    other.weighed(1, 500 * MB);
+    assertThat(host.reserve(unloaded(10 * MB))).isTrue();
+    assertThat(host.reserve(unloaded(10 * MB))).isTrue();
+    assertThat(host.excess()).isNotPositive();
+  }
+
+  @Test
+  void aStateThatIsAloneLoadsWhateverItsEstimate() {
+    assertThat(host.reserve(unloaded(200 * MB))).isTrue();
   }
 
   @Test
