@@ -106,8 +106,7 @@ public final class NodeCore implements MessageHandler {
     replication = new Replication(layers, detector, around, questions, plugins);
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders(), around.network(),
-        id -> around.inHost().stream().anyMatch(in -> in.host().isDown(id)), this::onStoreChecked);
+        around.equalAtFounders(), around.network(), this::onStoreChecked);
     peers = Peers.of(
         layers, detector, around.network(), around.space(), around.passives(), questions,
         id -> around.inHost().map(in -> in.host().diskOf(id)).orElse(MemberFacts.Disk.GOOD));
@@ -133,6 +132,7 @@ public final class NodeCore implements MessageHandler {
     space = around.space();
     activity = around.inHost().map(InHost::host).map(host -> {
       detector.records().vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
+      store.knownDown(host::isDown);
       return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
     });
     connect();

@@ -56,7 +56,6 @@ final class RestartCheck {
   private final Consumer<StoreEvent> events;
   private final LogComparison logs;
   private final Predicate<NodeId> willAnswer;
-  private final Predicate<NodeId> isDown;
   private final Retransmission resend;
   private final StartHistory starts;
   private final WitnessMarks witnesses;
@@ -68,6 +67,7 @@ final class RestartCheck {
   private QuorumSystem quorums;
   /** The acceptors that are processes; only these see what a store answers. */
   private Set<NodeId> processes = new TreeSet<>();
+  private Predicate<NodeId> isDown = peer -> false;
   private OldCopy found;
   /** Peers repeat it in their answers, so that nobody else can give them. */
   private long question;
@@ -88,17 +88,12 @@ final class RestartCheck {
     OLD_COPY
   }
 
-  /**
-   * {@code logs} asks the same peers for the state of their logs.
-   *
-   * @param isDown whether a peer has had its time to connect already, before this start
-   */
+  /** {@code logs} asks the same peers for the state of their logs. */
   RestartCheck(
       NodeContext context, StoreContents own, StartHistory starts, PeerStores peers,
       LogComparison logs, PassiveAcceptors passives, Predicate<NodeId> willAnswer,
-      Predicate<NodeId> isDown, Consumer<StoreEvent> events) {
+      Consumer<StoreEvent> events) {
     this.willAnswer = willAnswer;
-    this.isDown = isDown;
     this.own = own;
     this.context = context;
     this.starts = starts;
@@ -107,6 +102,10 @@ final class RestartCheck {
     this.events = events;
     this.resend = new Retransmission(context.timers(), context.clock(), this::askAgain);
     this.witnesses = new WitnessMarks(context, passives, () -> own.mark(starts.last()));
+  }
+
+  void knownDown(Predicate<NodeId> peers) {
+    isDown = peers;
   }
 
   void recover(DurableRecord record) {

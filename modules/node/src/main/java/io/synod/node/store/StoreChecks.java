@@ -61,12 +61,11 @@ public final class StoreChecks {
    * Nothing happens before {@link #start}.
    *
    * @param equalAtFounders further settings that the first members must share, by key
-   * @param isDown whether the host of this node knows that a peer is down
    * @param changed runs when the {@link #status} or the members may have changed
    */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
       PassiveAcceptors passives, SortedMap<String, String> equalAtFounders,
-      PeerNetwork network, Predicate<NodeId> isDown, Runnable changed) {
+      PeerNetwork network, Runnable changed) {
     this.changed = changed;
     this.layers = layers;
     this.context = layers.context();
@@ -88,11 +87,16 @@ public final class StoreChecks {
     this.strangers = new Strangers(context, configurations, layers.quorums(), network, results);
     // A copy of a running node must not go on alone, or record its start at a witness.
     this.restart = new RestartCheck(context, contents, starts, stores, logs, passives,
-        peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), isDown, results);
+        peer -> network.willAnswer(peer) || strangers.isRefusedBy(peer), results);
     this.recognition = new Recognition(context, contents, log, stores, newStore);
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
+  }
+
+  /** A restart does not wait for these peers: a host has given them the time to connect before. */
+  public void knownDown(Predicate<NodeId> peers) {
+    restart.knownDown(peers);
   }
 
   public void recover(DurableRecord record) {
