@@ -146,7 +146,7 @@ public final class Mixture {
 
   private static Feature featureOf(FaultKind ofOperator) {
     return switch (ofOperator) {
-      case SMALL_LIMITS -> Feature.SMALL_LIMITS;
+      case SMALL_LIMITS, DAMAGED_REPLICA -> Feature.SMALL_LIMITS;
       case WRONG_DIRECTORY, WRONG_BACKUP, EMPTIED_FOUNDER -> Feature.STRANGERS;
       default -> Feature.OPERATOR;
     };

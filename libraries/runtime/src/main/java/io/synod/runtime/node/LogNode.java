@@ -138,7 +138,7 @@ final class LogNode implements NodeKind<Node> {
     try {
       assembled = composer.compose(environment);
       return new LogNode(config, assembled, environment, threads, certificate, measurements,
-          composer, new Inspected(hidden, HiddenMethods.overriddenBy(machine)));
+          composer, new Inspected(machine, hidden, HiddenMethods.overriddenBy(machine)));
     } catch (StorageException | RuntimeException | Error e) {
       closeSnapshots(config, environment, Runnable::run);
       if (assembled != null) {
@@ -148,7 +148,7 @@ final class LogNode implements NodeKind<Node> {
     }
   }
 
-  private record Inspected(HiddenMethods hidden, Set<Hook> overridden) {}
+  private record Inspected(StateMachine own, HiddenMethods hidden, Set<Hook> overridden) {}
 
   private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
       NodeThreads threads, CertificateWatch certificate, Measurements measurements,
@@ -185,7 +185,7 @@ final class LogNode implements NodeKind<Node> {
         concerns -> addWarnings(concerns, hidden), inHost, worker,
         storage().durable() ? output().readOn(environment.snapshots()::atStore)
             : JournaledLog.NONE));
-    extras = new MachineExtras(core.replication().calls(), layers.machine(), layers.snapshots());
+    extras = new MachineExtras(core.replication().calls(), machine.own(), layers.snapshots());
     output().connect(passives, core.peers()::sendsTo, measurements);
     output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),

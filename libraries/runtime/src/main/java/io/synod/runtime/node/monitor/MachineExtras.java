@@ -1,6 +1,5 @@
 package io.synod.runtime.node.monitor;
 
-import com.google.common.io.CountingOutputStream;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.DiskStateMachine;
@@ -33,6 +32,21 @@ public final class MachineExtras {
 
   private record Answers(long heapBytes, boolean ignoresDataLimit) {}
 
+  private static final class Counter extends OutputStream {
+    private long bytes;
+
+    @Override
+    public void write(int one) {
+      bytes++;
+    }
+
+    @Override
+    public void write(byte[] many, int offset, int length) {
+      bytes += length;
+    }
+  }
+
+  /** {@code machine} is that of the user, so that observers do not see it being weighed. */
   public MachineExtras(MachineCalls calls, StateMachine machine, Snapshots snapshots) {
     this.calls = calls;
     this.machine = machine;
@@ -88,10 +102,10 @@ public final class MachineExtras {
     }
     calls.ask(Call.of("snapshot()", () -> {
       SnapshotContent view = machine.snapshot();
-      try (CountingOutputStream out = new CountingOutputStream(OutputStream.nullOutputStream())) {
+      try (Counter out = new Counter()) {
         view.writeTo(out);
         long told = machine.extras().heapBytes();
-        return OptionalLong.of(told > 0 ? told : inHeap(out.getCount()));
+        return OptionalLong.of(told > 0 ? told : inHeap(out.bytes));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       } finally {
