@@ -132,6 +132,7 @@ public final class NodeCore implements MessageHandler {
     space = around.space();
     activity = around.inHost().map(InHost::host).map(host -> {
       detector.records().vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
+      store.knownDown(host::isDown);
       return new Activity(layers, replication, members, rebuild, health.diagnosis(), host);
     });
     connect();
@@ -489,6 +490,10 @@ public final class NodeCore implements MessageHandler {
   /** What the node reports about itself. */
   public StatusReport report() {
     return report;
+  }
+
+  public boolean isTakingSnapshot() {
+    return state.snapshots().isRunning();
   }
 
   /** Takes a snapshot now; false if another one is running or decisions are held back. */

@@ -67,6 +67,7 @@ final class RestartCheck {
   private QuorumSystem quorums;
   /** The acceptors that are processes; only these see what a store answers. */
   private Set<NodeId> processes = new TreeSet<>();
+  private Predicate<NodeId> isDown = peer -> false;
   private OldCopy found;
   /** Peers repeat it in their answers, so that nobody else can give them. */
   private long question;
@@ -101,6 +102,10 @@ final class RestartCheck {
     this.events = events;
     this.resend = new Retransmission(context.timers(), context.clock(), this::askAgain);
     this.witnesses = new WitnessMarks(context, passives, () -> own.mark(starts.last()));
+  }
+
+  void knownDown(Predicate<NodeId> peers) {
+    isDown = peers;
   }
 
   void recover(DurableRecord record) {
@@ -276,8 +281,8 @@ final class RestartCheck {
    */
   void settle() {
     long waited = context.clock().nanos() - beganNanos;
-    if (state == State.CHECKING && asked.stream().allMatch(
-        peer -> answered.contains(peer) || waited >= TIMEOUT_NANOS && !willAnswer.test(peer))) {
+    if (state == State.CHECKING && asked.stream().allMatch(peer -> answered.contains(peer)
+        || (waited >= TIMEOUT_NANOS || isDown.test(peer)) && !willAnswer.test(peer))) {
       witnesses.record(false);
       if (isQuorum() && (waited >= WITNESS_TIMEOUT_NANOS || !witnesses.isAwaited())) {
         pass();

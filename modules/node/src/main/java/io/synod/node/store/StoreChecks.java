@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Runs the checks of the store and of the log, and passes their messages and events on. What
@@ -91,6 +92,11 @@ public final class StoreChecks {
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
+  }
+
+  /** A restart does not wait for these peers: a host has given them the time to connect before. */
+  public void knownDown(Predicate<NodeId> peers) {
+    restart.knownDown(peers);
   }
 
   public void recover(DurableRecord record) {
