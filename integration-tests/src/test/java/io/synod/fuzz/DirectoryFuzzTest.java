@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.InstanceId;
@@ -57,6 +58,7 @@ class DirectoryFuzzTest {
       new Order.Restarted(GROUP, 15, 9),
       new Order.Assign(HOSTS.get(0), 6, HostEntry.Duty.DRAINING), new Order.Mark(1, 2),
       new Order.Define(new TreeMap<>(Map.of("k", "v"))),
+      new Order.Place(GROUP, 10, HOSTS, -1, 0, false, Optional.of(GroupPlacement.EVERY_HOST)),
       new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
 
   private record At(InstanceId instance, long timeMillis, int logFormat)

@@ -73,7 +73,9 @@ public enum Feature {
   MACHINE_PROGRESS(7, Place.MESSAGES, "reports of how far a state machine has applied the log"),
   EXACT_CHANGES(7, Place.MESSAGES, "changes that are computed from the era which they replace"),
   SITES(7, Place.LOG, "the sites of members, and the quorums that a rule over them gives"),
-  GROUP_SITES(7, Place.METADATA, "groups whose replicas have the zones of their hosts as sites");
+  GROUP_SITES(7, Place.METADATA, "groups whose replicas have the zones of their hosts as sites"),
+  GROUP_PLACEMENT(7, Place.METADATA,
+      "groups that the application places, and changes that keep the fittest replicas");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;

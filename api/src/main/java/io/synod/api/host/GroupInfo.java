@@ -19,18 +19,26 @@ import java.util.Optional;
  * @param moving whether a move or a {@link HostChange.Configure} is not complete yet
  * @param restarting the host whose replica is the next to restart with other keys; send it no new
  *     requests if another host serves
+ * @param placement who chooses {@code hosts}
  */
 @MayGrow
 public record GroupInfo(
     GroupId id, String variant, List<NodeId> hosts, List<NodeId> leaving, NodeId preferredLeader,
-    boolean moving, Optional<NodeId> restarting) {
+    boolean moving, Optional<NodeId> restarting, GroupPlacement placement) {
   /** Copies the lists. */
   public GroupInfo {
     hosts = List.copyOf(hosts);
     leaving = List.copyOf(leaving);
   }
 
-  /** With no replica that restarts. */
+  /** With {@link GroupPlacement#AUTOMATIC}. */
+  public GroupInfo(GroupId id, String variant, List<NodeId> hosts, List<NodeId> leaving,
+      NodeId preferredLeader, boolean moving, Optional<NodeId> restarting) {
+    this(id, variant, hosts, leaving, preferredLeader, moving, restarting,
+        GroupPlacement.AUTOMATIC);
+  }
+
+  /** The same with no replica that restarts. */
   public GroupInfo(GroupId id, String variant, List<NodeId> hosts, List<NodeId> leaving,
       NodeId preferredLeader, boolean moving) {
     this(id, variant, hosts, leaving, preferredLeader, moving, Optional.empty());

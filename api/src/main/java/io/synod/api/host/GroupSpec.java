@@ -17,16 +17,18 @@ import java.util.Objects;
  *     fewer hosts at first
  * @param hosts where the copies must be; empty if the master may choose, and balance them
  * @param passives acceptors that are no processes, each as in {@code synod.members}
+ * @param placement who chooses its hosts after the creation
  */
 @MayGrow
-public record GroupSpec(
-    String name, String variant, int copies, List<NodeId> hosts, List<String> passives) {
+public record GroupSpec(String name, String variant, int copies, List<NodeId> hosts,
+    List<String> passives, GroupPlacement placement) {
   /** The largest number of copies, and of passive acceptors. */
   public static final int MAX_COPIES = 9;
 
   /** Refuses wrong values with an IllegalArgumentException. */
   public GroupSpec {
     Objects.requireNonNull(variant, "variant");
+    Objects.requireNonNull(placement, "placement");
     hosts = List.copyOf(hosts);
     passives = List.copyOf(passives);
     if (GroupId.checkedName(name).startsWith("synod.")) {
@@ -38,7 +40,16 @@ public record GroupSpec(
         || hosts.size() > copies) {
       throw new IllegalArgumentException(copies + " replicas need as many different hosts, not "
           + hosts);
+    } else if (placement == GroupPlacement.EVERY_HOST && copies > 0) {
+      throw new IllegalArgumentException(
+          "a group at every host has no fixed hosts or number of replicas: leave them out");
     }
+  }
+
+  /** With {@link GroupPlacement#AUTOMATIC}. */
+  public GroupSpec(
+      String name, String variant, int copies, List<NodeId> hosts, List<String> passives) {
+    this(name, variant, copies, hosts, passives, GroupPlacement.AUTOMATIC);
   }
 
   /** A group of {@code multi-paxos} that the master places. */
@@ -48,21 +59,26 @@ public record GroupSpec(
 
   /** The same with another variant. */
   public GroupSpec variant(String other) {
-    return new GroupSpec(name, other, copies, hosts, passives);
+    return new GroupSpec(name, other, copies, hosts, passives, placement);
   }
 
   /** The same with so many copies. */
   public GroupSpec copies(int number) {
-    return new GroupSpec(name, variant, number, hosts, passives);
+    return new GroupSpec(name, variant, number, hosts, passives, placement);
   }
 
   /** The same with a copy at each of these hosts. The first one is the preferred leader. */
   public GroupSpec on(List<NodeId> chosen) {
-    return new GroupSpec(name, variant, chosen.size(), chosen, passives);
+    return new GroupSpec(name, variant, chosen.size(), chosen, passives, placement);
   }
 
   /** The same with these passive acceptors, which no other group may use. */
   public GroupSpec passives(List<String> members) {
-    return new GroupSpec(name, variant, copies, hosts, members);
+    return new GroupSpec(name, variant, copies, hosts, members, placement);
+  }
+
+  /** The same with that placement. */
+  public GroupSpec placement(GroupPlacement kind) {
+    return new GroupSpec(name, variant, copies, hosts, passives, kind);
   }
 }

@@ -5,10 +5,12 @@ import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.UpgradeStatus;
+import io.synod.api.replication.StateMachine;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -45,6 +47,28 @@ public interface Host extends AutoCloseable {
    * the whole state, or serves nothing and must be deleted.
    */
   CompletionStage<GroupId> restore(GroupSpec group, InputStream backup);
+
+  /**
+   * Creates a group with existing data, as {@code NodeBuilder.importState} does for a node. Calls
+   * {@code filled} on a thread of this host, and stores the snapshot of the result durably as the
+   * group's first one. The replica at this host restores it; the others copy it in the background.
+   *
+   * <p>If the group was imported or restored before, nothing is called, and the stage completes
+   * with its id. So each host that has the data may make this call at each start, and one of them
+   * imports. An import that fails leaves no group. One that is interrupted is repeated by the next
+   * call at the same host. Refuses a group that was created empty, {@linkplain GroupSpec#on hosts}
+   * without this one, and the variants that {@link #restore} refuses. The default refuses; the
+   * hosts of Synod implement it.
+   *
+   * @param filled creates another state machine than that of the replica, of the same kind, which
+   *     has the data. A {@link io.synod.api.replication.DiskStateMachine} is opened in an empty
+   *     directory, where it can load the data, and is closed after the snapshot
+   */
+  default CompletionStage<GroupId> importState(
+      GroupSpec group, Callable<? extends StateMachine> filled) {
+    return CompletableFuture.failedStage(
+        new IllegalArgumentException("this host cannot import a state"));
+  }
 
   /**
    * Saves all groups of the cluster, wherever their replicas are, into a new directory of this

@@ -33,9 +33,32 @@ public sealed interface HostChange {
 
   /**
    * Makes a new copy at one host, and then removes that at another. With the same host twice, it
-   * replaces a damaged copy. The master no longer moves this group to balance the hosts.
+   * replaces a damaged copy, whose state machine is closed before the new one is made. The master
+   * no longer moves this group to balance the hosts.
    */
   record Move(String group, NodeId from, NodeId to) implements HostChange {}
+
+  /**
+   * Gives the group a replica at that host, unless it has one, and makes its placement {@link
+   * GroupPlacement#MANUAL}. The other replicas stay. Several hosts may ask at the same time.
+   * Refused for a host that is down or drained, if the quorums do not fit the new number, and for a
+   * group at every host, or with auxiliary replicas or sites.
+   */
+  record AddReplica(String group, NodeId host) implements HostChange {}
+
+  /**
+   * The reverse of {@link AddReplica}, also for a host that is down. The replica is deleted when
+   * the others have its data. Also refused if the others could not go on, or there are none.
+   */
+  record RemoveReplica(String group, NodeId host) implements HostChange {}
+
+  /** Says who chooses the hosts of a group from now on. It is no longer pinned. */
+  record SetPlacement(String group, GroupPlacement placement) implements HostChange {
+    /** Refuses null. */
+    public SetPlacement {
+      Objects.requireNonNull(placement, "placement");
+    }
+  }
 
   /**
    * Makes the copy at that host the {@linkplain GroupInfo#preferredLeader preferred leader}. It
@@ -46,7 +69,8 @@ public sealed interface HostChange {
 
   /**
    * Lets the master move this group and its leader again to balance the hosts: after a {@link Move}
-   * or {@link Lead}, or if the group was created on given hosts.
+   * or {@link Lead}, or if the group was created on given hosts. A placement that is {@link
+   * GroupPlacement#MANUAL} becomes automatic.
    */
   record Unpin(String group) implements HostChange {}
 

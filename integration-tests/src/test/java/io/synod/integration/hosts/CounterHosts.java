@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Five hosts with counters, and assertions about them. Hosts are numbered from 1. */
@@ -36,6 +37,8 @@ final class CounterHosts implements AutoCloseable {
 
   final Map<String, String> keys = new TreeMap<>(Map.of("synod.storage.file.segment", "256K"));
   volatile Function<GroupId, StateMachine> machines = group -> new Counter();
+  /** For the hosts that start next. */
+  volatile UnaryOperator<HostBuilder> options = builder -> builder;
   private final HostCluster cluster;
 
   CounterHosts(Path directory) {
@@ -47,7 +50,7 @@ final class CounterHosts implements AutoCloseable {
       HostBuilder builder = Synod.host().machines(group -> machines.apply(group));
       own.forEach(builder::set);
       keys.forEach(builder::set);
-      return builder.start();
+      return options.apply(builder).start();
     });
   }
 

@@ -4,14 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.admin.http.JsonBody;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
 import io.synod.node.variant.VariantText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the body of {@code POST /change} and {@code POST /plan}, as docs/http.md describes it. */
 public final class HostChangeRequest {
@@ -43,6 +47,12 @@ public final class HostChangeRequest {
           GroupId.checkedName(text(fields, "group")), flag(fields, "force")));
       case "move" -> List.of(new HostChange.Move(GroupId.checkedName(text(fields, "group")),
           NodeId.of(text(fields, "from")), NodeId.of(text(fields, "to"))));
+      case "add-replica" -> List.of(new HostChange.AddReplica(
+          GroupId.checkedName(text(fields, "group")), NodeId.of(text(fields, "host"))));
+      case "remove-replica" -> List.of(new HostChange.RemoveReplica(
+          GroupId.checkedName(text(fields, "group")), NodeId.of(text(fields, "host"))));
+      case "place" -> List.of(new HostChange.SetPlacement(
+          GroupId.checkedName(text(fields, "group")), placement(text(fields, "placement"))));
       case "unpin" -> List.of(new HostChange.Unpin(GroupId.checkedName(text(fields, "group"))));
       case "drain" -> List.of(new HostChange.Drain(NodeId.of(text(fields, "host"))));
       case "resume" -> List.of(new HostChange.Resume(NodeId.of(text(fields, "host"))));
@@ -52,15 +62,17 @@ public final class HostChangeRequest {
 
   private static List<String> fieldsOf(String kind) {
     return switch (kind) {
-      case "create" -> List.of("groups", "variant", "copies", "hosts", "passives");
+      case "create" -> List.of("groups", "variant", "copies", "hosts", "passives", "placement");
       case "change" -> List.of("groups", "variant", "quorum", "copies", "passives");
       case "delete" -> List.of("group", "force");
       case "move" -> List.of("group", "from", "to");
+      case "add-replica", "remove-replica" -> List.of("group", "host");
+      case "place" -> List.of("group", "placement");
       case "unpin" -> List.of("group");
       case "drain", "resume", "remove" -> List.of("host");
       default -> throw new IllegalArgumentException(
           "unknown kind '" + kind + "'; known: create, change, delete, move, unpin, drain, resume,"
-              + " remove");
+              + " remove, add-replica, remove-replica, place");
     };
   }
 
@@ -73,7 +85,20 @@ public final class HostChangeRequest {
     }
     return names.stream().<HostChange>map(name -> new HostChange.Create(new GroupSpec(name,
         fields.has("variant") ? variant(text(fields, "variant")) : GroupSpec.named(name).variant(),
-        copies(fields, hosts.size()), hosts, passives))).toList();
+        copies(fields, hosts.size()), hosts, passives, fields.has("placement")
+            ? placement(text(fields, "placement")) : GroupPlacement.AUTOMATIC))).toList();
+  }
+
+  /** The reverse of {@link #label}. Refuses with an IllegalArgumentException. */
+  public static GroupPlacement placement(String label) {
+    return Stream.of(GroupPlacement.values()).filter(kind -> label(kind).equals(label)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown placement '" + label + "'; known: "
+            + Stream.of(GroupPlacement.values()).map(HostChangeRequest::label)
+                .collect(Collectors.joining(", "))));
+  }
+
+  static String label(GroupPlacement kind) {
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static HostChange configuration(ObjectNode fields) {

@@ -149,6 +149,7 @@ final class HostView {
     fields.put("tolerates", group.tolerates().isEmpty() ? null : group.tolerates().getAsInt());
     fields.put("hosts", names(info.hosts()));
     fields.put("leaving", names(info.leaving()));
+    fields.put("placement", HostChangeRequest.label(info.placement()));
     fields.put("leader", group.leader().map(NodeId::name).orElse(null));
     fields.put("preferredLeader", info.preferredLeader().name());
     fields.put("moving", info.moving());

@@ -25,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -46,6 +48,8 @@ public final class HostBuilder {
   private final SortedMap<String, String> labels = new TreeMap<>();
   private final List<Function<GroupId, NodeObserver>> observers = new ArrayList<>();
   private Function<GroupId, StateMachine> machines;
+  private Function<GroupId, ? extends CompletionStage<?>> machinesStartAfter =
+      group -> CompletableFuture.completedFuture(null);
   private Optional<Executor> executor = Optional.empty();
   private BiConsumer<GroupId, Node> onReplica = (group, node) -> {};
 
@@ -125,10 +129,25 @@ public final class HostBuilder {
    * threads, at each start of a replica, and must give the same kind of machine at all hosts. If it
    * throws, only that replica stops. Calls of a machine never overlap; its thread changes. A host
    * with more than {@code synod.host.max-quiescent} idle replicas drops some of their machines, and
-   * asks for new ones when they are needed.
+   * asks for new ones when they are needed. It asks for another machine of a group only after the
+   * last call of the earlier one has returned, also if that was of a deleted group of this name.
    */
   public HostBuilder machines(Function<GroupId, StateMachine> factory) {
     machines = Objects.requireNonNull(factory, "factory");
+    return this;
+  }
+
+  /**
+   * Lets the state machine of a group start later, as when the objects that it needs do not exist
+   * yet. The host still {@linkplain #machines makes it} at once, but calls it only when that stage
+   * has completed. Meanwhile the replica votes and stores the log, logs no warning, and leaves the
+   * leadership to others. It is not ready, and {@link Host#replica}, {@link #onReplica} and a
+   * restore into the group wait. If the stage fails, the replica stops.
+   *
+   * @param stage is called like the factory of the machines, and must not block or return null
+   */
+  public HostBuilder machinesStartAfter(Function<GroupId, ? extends CompletionStage<?>> stage) {
+    machinesStartAfter = Objects.requireNonNull(stage, "stage");
     return this;
   }
 
@@ -204,6 +223,6 @@ public final class HostBuilder {
   private HostInputs inputs(String method) throws InvalidConfigurationException {
     Objects.requireNonNull(machines, "call machines(…) before " + method);
     return new HostInputs(keys.forHost(), machines, List.copyOf(observers), executor,
-        new TreeMap<>(labels), onReplica);
+        new TreeMap<>(labels), onReplica, machinesStartAfter);
   }
 }

@@ -9,21 +9,17 @@ import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.UpgradeStatus;
-import io.synod.api.plugin.Slot;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Forecast;
 import io.synod.host.directory.GroupEntry;
-import io.synod.host.directory.HostChoice;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
 import io.synod.host.directory.Zones;
-import io.synod.host.replica.Condition;
-import io.synod.node.SuccessorTokens;
 import io.synod.peers.timing.Durations;
 import java.io.DataInputStream;
 import java.util.ArrayDeque;
@@ -37,7 +33,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Carries out what applications and operators ask for, with orders to the master. */
 public final class Administration {
@@ -55,6 +50,7 @@ public final class Administration {
   private final HostPeers peers;
   private final GroupJudge judge;
   private final ClusterLevel level;
+  private final Orders orders;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final List<BooleanSupplier> conditions = new ArrayList<>();
   private final Window window = new Window();
@@ -90,6 +86,7 @@ public final class Administration {
     this.calls = calls;
     this.registration = registration;
     this.hosts = hosts;
+    this.orders = new Orders(context, entries, hosts, peers, judge);
     this.startedAt = context.clock().nanos();
   }
 
@@ -97,9 +94,14 @@ public final class Administration {
     String name = group.spec().name();
     begin(request, job -> job.when(
         () -> hasHostsFor(group.spec(), group.restored()) && !level.isRising(),
-        () -> job.order(order(group), () -> entries.group(name).ifPresentOrElse(
+        () -> job.order(orders.of(group), () -> entries.group(name).ifPresentOrElse(
             created -> awaitLeader(job, created.id()),
             () -> job.failed(new IllegalStateException(name + " was deleted meanwhile"))))));
+  }
+
+  /** Done when that group has a leader. */
+  public void await(String name, Request<GroupId> request) {
+    begin(request, job -> awaitLeader(job, orders.group(name).id()));
   }
 
   /** The zones that such a group could have, once the hosts for it are there. */
@@ -109,13 +111,6 @@ public final class Administration {
 
   public Zones zones() {
     return Zones.of(entries, hosts.get().live());
-  }
-
-  private Shape readable(Shape shape) {
-    if (shape.hasSites() && !entries.has(Feature.GROUP_SITES)) {
-      throw new IllegalArgumentException(Feature.GROUP_SITES.refusal("a group with sites"));
-    }
-    return shape;
   }
 
   /** Just after a start, hosts that are about to register must not be left out. */
@@ -130,55 +125,6 @@ public final class Administration {
         || known.size() >= Math.max(context.founders().size(), spec.copies())
         && known.stream().map(HostEntry::name).collect(Collectors.toCollection(TreeSet::new))
             .equals(live);
-  }
-
-  private Order order(NewGroup group) {
-    GroupSpec spec = group.spec();
-    Optional<GroupEntry> exists = entries.group(spec.name());
-    int serving = (int) entries.hosts().stream()
-        .filter(host -> host.duty() == HostEntry.Duty.SERVING).count();
-    Shape shape = exists.flatMap(entry -> asked(entry, spec)).orElseGet(() -> group.shapes().of(
-        exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)),
-        entries.has(Feature.STORED_VARIANTS)));
-    List<NodeId> first = spec.hosts();
-    List<NodeId> live = HostChoice.offered(entries, hosts.get(),
-        group.restored() && first.isEmpty() ? List.of(context.self()) : first, shape);
-    if (group.restored() && first.isEmpty() && shape.roles().size() == 1) {
-      live = List.of(context.self()); // naming its only host would pin it there
-    } else if (group.restored() && first.isEmpty()) {
-      first = List.of(context.self());
-    } else if (group.restored() && !first.get(0).equals(context.self())) {
-      throw new IllegalArgumentException("a restored group begins at the host that has the backup,"
-          + " so " + context.self() + " must be its first host");
-    }
-    Shape full = exists.isEmpty() && entries.has(Feature.GROWING_GROUPS)
-        ? group.shapes().of(GroupSpec.MAX_COPIES, true) : shape;
-    return new Order.Create(spec.name(), readable(full), first, live,
-        group.token(), group.restored(), tokenFloor(group),
-        full.roles().size() - shape.roles().size());
-  }
-
-  /** A program repeats its creation at each start, also when the group has been changed since. */
-  private static Optional<Shape> asked(GroupEntry group, GroupSpec spec) {
-    return Stream.of(group.shape(), group.founding())
-        .filter(shape -> List.of(shape.variant(), shape.label()).contains(spec.variant())
-            && shape.passives().equals(spec.passives())
-            && (spec.copies() == 0 || spec.copies() == shape.roles().size()
-                || spec.copies() == group.layout().copies().size()))
-        .findFirst();
-  }
-
-  /** A restored group needs none, because its first snapshot has a floor in every release. */
-  private long tokenFloor(NewGroup group) {
-    String name = group.spec().name();
-    if (entries.has(Feature.TOKEN_FLOORS)) {
-      return SuccessorTokens.at(context.clock().wallMillis());
-    } else if (!group.restored() && entries.last(name).filter(GroupEntry::isDeleted).isPresent()) {
-      throw new IllegalArgumentException(name + " would repeat the fencing tokens of the deleted"
-          + " group of that name. " + Feature.TOKEN_FLOORS.refusal("Reusing a name")
-          + ". Or restore a backup, or choose another name");
-    }
-    return 0;
   }
 
   /** Carries out the order; false, without asking the master, while the level has no constants. */
@@ -217,12 +163,7 @@ public final class Administration {
       if (!entries.has(Feature.STORED_VARIANTS)) {
         throw new IllegalArgumentException(Feature.STORED_VARIANTS.refusal("changing a group"));
       }
-      List<GroupEntry> groups = names.stream().map(this::group).toList();
-      groups.stream().filter(group -> group.shape().resolved().isEmpty()).forEach(group -> {
-        throw new IllegalArgumentException(group.id().name() + " has not told the placement service"
-            + " yet what it runs, for which it needs a leader. Send it a request, and try again");
-      });
-      job.done(groups);
+      job.done(names.stream().map(orders::resolved).toList());
     }));
   }
 
@@ -230,47 +171,20 @@ public final class Administration {
   public void plan(List<NewShape> shapes, Request<List<GroupPlan>> request) {
     begin(request, job -> job.current(() -> {
       Directory trial = Directory.trial(entries);
-      job.done(shapes.stream().map(shape -> judge.plan(trial, order(shape))).toList());
+      job.done(shapes.stream().map(shape -> judge.plan(trial, orders.of(shape))).toList());
     }));
   }
 
   /** For a shape that has passed its plan. */
   public void reshape(NewShape shape, Request<Void> request) {
-    begin(request, job -> job.order(order(shape), () -> job.done(null)));
-  }
-
-  private Order.Reshape order(NewShape wanted) {
-    // An earlier release would refuse the stores of such a group.
-    if (!registerOf(wanted.shape()).equals(registerOf(wanted.group().shape()))
-        && !entries.has(Feature.REGISTER_SWAPS)) {
-      throw new IllegalArgumentException(
-          Feature.REGISTER_SWAPS.refusal("changing the register of a group"));
-    }
-    return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(),
-        readable(wanted.shape()),
-        HostChoice.offered(entries, hosts.get(), keptFor(wanted), wanted.shape()),
-        wanted.durable());
-  }
-
-  /** A group that shrinks gives up the copies at sick hosts, if it can do without them. */
-  private List<NodeId> keptFor(NewShape wanted) {
-    Placer.Absences now = hosts.get();
-    List<NodeId> up = wanted.group().layout().all().stream().map(Copy::host).distinct()
-        .filter(now.live()::contains).toList();
-    List<NodeId> sound = up.stream().filter(now.usable()::contains).toList();
-    return sound.size() >= wanted.shape().roles().size() && !wanted.group().layout().moving()
-        && judge.mayWork(wanted.group(), copy -> sound.contains(copy.host())) ? sound : up;
-  }
-
-  private static Optional<String> registerOf(Shape shape) {
-    return shape.resolved().map(variant -> variant.ofReplicas().get(Slot.REGISTER.key()));
+    begin(request, job -> job.order(orders.of(shape), () -> job.done(null)));
   }
 
   /** Any change that needs no shape. */
   public void change(HostChange change, Request<Void> request) {
     begin(request, job -> job.current(() -> {
       if (change instanceof HostChange.Delete delete) {
-        GroupEntry group = group(delete.group());
+        GroupEntry group = orders.group(delete.group());
         if (delete.force()) {
           erase(job, group);
         } else {
@@ -278,7 +192,25 @@ public final class Administration {
               .ask(context.clock(), () -> erase(job, group), job::failed);
         }
       } else {
-        job.order(order(change), () -> job.done(null));
+        make(job, change);
+      }
+    }));
+  }
+
+  /** Each host may ask for its own replica, so a change that has lost a race is made again. */
+  private void make(Job<Void> job, HostChange change) {
+    Order order = withinLevel(orders.of(change));
+    if (!(order instanceof Order.Place place) || place.placement().isEmpty()) {
+      job.order(order, () -> job.done(null));
+      return;
+    }
+    job.ask(HostMessage.Call.Kind.COMMAND, order, () -> job.done(null), why -> job.current(() -> {
+      if (job.hasTime() && entries.group(place.group().name())
+          .filter(now -> now.id().equals(place.group()) && now.version() != place.version())
+          .isPresent()) {
+        make(job, change);
+      } else {
+        job.failed(why);
       }
     }));
   }
@@ -317,11 +249,11 @@ public final class Administration {
   }
 
   public void plan(HostChange change, Request<List<CopyMove>> request) {
-    plan(() -> order(change), request);
+    plan(() -> orders.of(change), request);
   }
 
   public void plan(NewGroup group, Request<List<CopyMove>> request) {
-    plan(() -> order(group), request);
+    plan(() -> orders.of(group), request);
   }
 
   private void plan(Supplier<Order> order, Request<List<CopyMove>> request) {
@@ -350,79 +282,6 @@ public final class Administration {
       job.ask(HostMessage.Call.Kind.COMMAND, Entries.raising(Feature.HIGHEST_LEVEL),
           () -> job.done(upgradeStatus()));
     }));
-  }
-
-  private Order order(HostChange change) {
-    if (change instanceof HostChange.Delete c) {
-      return new Order.Delete(group(c.group()).id());
-    } else if (change instanceof HostChange.Move c) {
-      return move(c);
-    } else if (change instanceof HostChange.Lead c) {
-      return lead(c);
-    } else if (change instanceof HostChange.Unpin c) {
-      return new Order.Unpin(group(c.group()).id(), group(c.group()).version());
-    } else if (change instanceof HostChange.Drain c) {
-      return assign(c.host(), HostEntry.Duty.DRAINING);
-    } else if (change instanceof HostChange.Resume c) {
-      return assign(c.host(), HostEntry.Duty.SERVING);
-    }
-    NodeId host = ((HostChange.Remove) change).host();
-    if (hosts.get().live().contains(host)) {
-      throw new IllegalArgumentException(host + " still runs: drain it, and stop it");
-    }
-    return assign(host, HostEntry.Duty.REMOVED);
-  }
-
-  private Order move(HostChange.Move move) {
-    GroupEntry group = group(move.group());
-    List<NodeId> wanted = new ArrayList<>(group.layout().hosts());
-    int position = wanted.indexOf(move.from());
-    if (position < 0 || !move.to().equals(move.from()) && wanted.contains(move.to())) {
-      throw new IllegalArgumentException("no replica of " + move.group() + " can move from "
-          + move.from() + " to " + move.to() + ": its hosts are " + wanted);
-    }
-    new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to(), group.shape());
-    requireSound(move.to(), "a replica of " + move.group());
-    wanted.set(position, move.to());
-    return new Order.Place(group.id(), group.version(), wanted, position, group.layout().leader(),
-        !group.isMaster() && !move.to().equals(move.from()));
-  }
-
-  private Order lead(HostChange.Lead lead) {
-    GroupEntry group = group(lead.group());
-    List<NodeId> all = group.layout().hosts();
-    List<NodeId> able = all.stream()
-        .filter(host -> group.shape().roles().get(all.indexOf(host)).leads()
-            && hosts.get().live().contains(host)
-            && entries.host(host).filter(its -> its.duty() == HostEntry.Duty.SERVING).isPresent())
-        .toList();
-    if (!able.contains(lead.host())) {
-      throw new IllegalArgumentException(lead.host() + " cannot lead " + lead.group() + ": that"
-          + " needs a host that is up and not drained, with a replica that is no auxiliary. Name"
-          + " one of " + able + ", or move a replica first");
-    }
-    requireSound(lead.host(), "the leadership of " + lead.group());
-    return new Order.Place(
-        group.id(), group.version(), all, -1, all.indexOf(lead.host()), !group.isMaster());
-  }
-
-  private void requireSound(NodeId host, String what) {
-    Condition condition = peers.liveness().conditionOf(host);
-    if (condition.isSick()) {
-      throw new IllegalArgumentException(host + " cannot take " + what + " now. Name another host,"
-          + " or remove the cause. It says: " + condition.text());
-    }
-  }
-
-  private Order assign(NodeId name, HostEntry.Duty duty) {
-    HostEntry host = entries.host(name).orElseThrow(() -> HostChoice.unknown(name, entries));
-    return new Order.Assign(name, host.version(), duty);
-  }
-
-  private GroupEntry group(String name) {
-    return entries.group(GroupId.checkedName(name))
-        .orElseThrow(() -> new IllegalArgumentException(entries.last(name).isPresent()
-            ? "the group " + name + " is deleted" : "no group is named " + name));
   }
 
   private <T> void begin(Request<T> request, Consumer<Job<T>> body) {
@@ -498,13 +357,18 @@ public final class Administration {
     }
 
     void ask(HostMessage.Call.Kind kind, Order order, Runnable then) {
+      ask(kind, order, then, this::failed);
+    }
+
+    void ask(HostMessage.Call.Kind kind, Order order, Runnable then,
+        Consumer<RuntimeException> otherwise) {
       int[] tries = new int[1];
       calls.repeat(answer -> {
         tries[0]++;
         calls.master(kind, order, answer);
       }, this::hasTime, answer -> Calls.decoded(answer, DataInputStream::readLong).ifPresentOrElse(
           version -> when(() -> entries.version() >= version, then),
-          () -> failed(failure(answer, tries[0]))));
+          () -> otherwise.accept(failure(answer, tries[0]))));
     }
 
     /** After a try without an answer, the order may be refused just because it has had effect. */

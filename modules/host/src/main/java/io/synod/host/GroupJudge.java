@@ -1,6 +1,7 @@
 package io.synod.host;
 
 import io.synod.api.host.GroupPlan;
+import io.synod.api.host.GroupSpec;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Asks the rules of configurations about groups, as the directory describes them. A copy counts as
@@ -114,6 +116,28 @@ public final class GroupJudge implements Placer.Health {
   private static Set<NodeId> down(GroupEntry group, Predicate<Copy> runs) {
     return group.layout().copies().stream().filter(runs.negate()).map(Copy::id)
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Refuses with an IllegalArgumentException unless that shape can have so many copies. */
+  void requireSize(Shape shape, int copies) {
+    Shape resized = shape.resized(copies);
+    List<Copy> any = IntStream.rangeClosed(1, copies)
+        .mapToObj(i -> new Copy(i, NodeId.of("host"), Copy.ANY_STORE)).toList();
+    ShapeRules its = rules(shape);
+    its.rules().judge(its.of(resized, any)).refusal().ifPresent(why -> {
+      throw new IllegalArgumentException(
+          "a group cannot have " + copies + " replicas of " + shape.label() + ": " + why);
+    });
+  }
+
+  /** The same for each number, as a group at every host needs. */
+  public void requireAnySize(Shape shape) {
+    try {
+      IntStream.rangeClosed(1, GroupSpec.MAX_COPIES).forEach(size -> requireSize(shape, size));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("a group at every host needs a variant that fits any"
+          + " number of hosts, such as multi-paxos, but " + e.getMessage(), e);
+    }
   }
 
   /** Plays the order on that directory. Refuses with an IllegalArgumentException. */

@@ -164,9 +164,22 @@ public record HostContext(
       return false;
     }
 
+    /** Whether the application has not let its state machine start yet. */
+    default boolean awaitsApplication() {
+      return false;
+    }
+
     /** Stands for the release and the code of the state machine; empty while it starts. */
     default Optional<Integer> code() {
       return Optional.empty();
+    }
+
+    /**
+     * Closes its state machine for good; it goes on voting, and passing on its log. {@code then}
+     * runs afterwards on any thread, unless the replica ends first.
+     */
+    default void closeMachine(Runnable then) {
+      post(replica -> replica.closeMachine(then));
     }
 
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */

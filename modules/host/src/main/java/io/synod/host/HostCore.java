@@ -327,10 +327,11 @@ public final class HostCore {
 
   private void replicaNow(String group, Request<Optional<HostContext.Running>> request) {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
-        .max(Comparator.comparing(LocalReplica::hasState)
-            .thenComparing(replica -> replica.lastReport().hasLeader()));
+        .max(Comparator.comparingLong(replica -> replica.copy().number()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
-    if (best.isPresent() && best.get().afterStart(() -> replica(group, request))) {
+    Runnable again = () -> replica(group, request);
+    if (best.filter(one -> one.afterStart(again) || replicas.afterHandover(one, again))
+        .isPresent()) {
       return;
     }
     if (bootstrap.problem().isPresent()) {

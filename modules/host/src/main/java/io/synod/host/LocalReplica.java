@@ -132,7 +132,7 @@ final class LocalReplica implements ReplicaPlan.Link {
     }
   }
 
-  /** False for an auxiliary, unless it was leaving already when this host started. */
+  /** False if it is superseded, and for an auxiliary unless it was leaving at the host's start. */
   boolean hasState() {
     return hasState;
   }
@@ -232,6 +232,7 @@ final class LocalReplica implements ReplicaPlan.Link {
     if (position >= 0) {
       hasState = newer.shape().roles().get(position).learns();
     }
+    hasState &= !newer.layout().isSuperseded(copy);
     running().ifPresent(loop -> loop.post(replica -> replica.assign(newer)));
     if (stage instanceof Ended && hasOtherKeys()) {
       stage = new Waiting();

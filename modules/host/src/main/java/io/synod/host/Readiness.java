@@ -49,7 +49,8 @@ final class Readiness {
         ReplicaReport report = reports.of(copy);
         if (!reports.works(copy) && waitsFor(reports, group, copy)) {
           awaited.put(copy.number(), group.id().name() + ": " + report.text());
-        } else if (needsAttention(group, report)) {
+        } else if (needsAttention(group, report) && replicas.numbered(copy.number())
+            .flatMap(LocalReplica::running).filter(loop -> loop.awaitsApplication()).isEmpty()) {
           troubled.add(group.id().name() + ": " + report.text());
         }
       }

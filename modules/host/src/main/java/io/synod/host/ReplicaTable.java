@@ -56,6 +56,7 @@ final class ReplicaTable {
   private final Set<LocalReplica> unsettled = new LinkedHashSet<>();
   /** The numbers of the copies that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
+  private final MachineHandover handover;
   private final IdleReplicas idle;
   private final CodeSamples samples = new CodeSamples();
   /** The last level that the replicas have been told, or are about to be. */
@@ -68,6 +69,7 @@ final class ReplicaTable {
     this.owner = owner;
     this.mayStart = mayStart;
     this.masters = masters;
+    this.handover = new MachineHandover(this::of, context.environment()::post, this::need);
     this.idle = new IdleReplicas(context);
   }
 
@@ -115,6 +117,7 @@ final class ReplicaTable {
     if (group.isMaster() || group.layout().moving()) {
       now.forEach(this::need);
     }
+    handover.review(group.id().name());
   }
 
   private LocalReplica add(GroupEntry group, Copy copy) {
@@ -135,6 +138,7 @@ final class ReplicaTable {
     waiting.remove(replica);
     awaited.remove(replica);
     if (replica.retire()) {
+      handover.ended(replica);
       erase(replica.copy().number());
     }
     idle.touch(replica);
@@ -142,6 +146,7 @@ final class ReplicaTable {
 
   void ended(LocalReplica replica) {
     startedAt.remove(replica);
+    handover.ended(replica);
     idle.touch(replica);
     if (!byNumber.containsKey(replica.copy().number())) {
       erase(replica.copy().number());
@@ -159,6 +164,7 @@ final class ReplicaTable {
   void onSpace() {
     withoutSpace.forEach(LocalReplica::onSpace);
     withoutSpace.stream().filter(LocalReplica::isWaiting).forEach(waiting::add);
+    withoutSpace.forEach(replica -> handover.review(replica.group().id().name()));
     withoutSpace.removeIf(replica -> !replica.waitsForSpace());
   }
 
@@ -205,7 +211,11 @@ final class ReplicaTable {
     unsettled.add(replica);
     idle.touch(replica);
     replica.afterUnloading(() -> need(replica));
+    if (replica.isStartable()) {
+      handover.waitingBefore(replica).ifPresent(this::need);
+    }
     if (replica.isStartable() && mayStart(replica)) {
+      handover.starts(replica);
       long number = replica.copy().number();
       records.loaded(number);
       boolean fresh = !records.created().containsKey(number);
@@ -243,7 +253,12 @@ final class ReplicaTable {
   }
 
   private boolean mayStart(LocalReplica replica) {
-    return mayStart.test(replica.group());
+    return mayStart.test(replica.group()) && handover.admits(replica);
+  }
+
+  /** As {@link MachineHandover#afterTurn}. */
+  boolean afterHandover(LocalReplica replica, Runnable task) {
+    return handover.afterTurn(replica, task);
   }
 
   private void startAllThatRan(int code) {
@@ -257,6 +272,7 @@ final class ReplicaTable {
   }
 
   void reported(LocalReplica replica) {
+    handover.review(replica.group().id().name());
     samples.review(this::startAllThatRan);
     unsettled.add(replica);
     idle.touch(replica);

@@ -63,7 +63,8 @@ final class MachineIntake implements JournaledLog.Owner {
 
   /** Keeps the memory bounded where nothing else does. */
   void awaitRoom() {
-    while (!isPaced && machine.calls().logBytes() > UNPACED_BACKLOGS * machine.backlogLimit()) {
+    while (!isPaced && !machine.calls().isHeld()
+        && machine.calls().logBytes() > UNPACED_BACKLOGS * machine.backlogLimit()) {
       machine.calls().await();
     }
   }

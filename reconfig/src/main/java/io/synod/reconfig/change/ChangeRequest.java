@@ -27,6 +27,11 @@ public interface ChangeRequest {
     return Kind.REQUESTED;
   }
 
+  /** Whether it makes an era even if nothing changes, so that requests for the last one fail. */
+  default boolean needsEra() {
+    return false;
+  }
+
   /** Whether that node has received the request. It tries a new address of the leader. */
   default boolean comesFrom(NodeId node) {
     return false;

@@ -384,7 +384,7 @@ public final class ReconfigurationCoordinator {
       end(change, refused(objection.get() + "; nothing was changed"));
     } else if (!unheard.isEmpty()) {
       end(change, ChangeText.refusal(unheard, node.whySilent()));
-    } else if (lacks.isEmpty() && changesNothing(change)) {
+    } else if (lacks.isEmpty() && changesNothing(change) && !change.request.needsEra()) {
       endUnchanged(change);
     } else if (change.doing.isEmpty()) {
       proposeOrHandOver(change);

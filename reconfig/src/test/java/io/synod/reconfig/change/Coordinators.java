@@ -90,7 +90,7 @@ final class Coordinators {
       MemberFacts.Log log = leftBehind.test(id) ? MemberFacts.Log.LEFT_BEHIND
           : tracker.decided(id).before(due) ? MemberFacts.Log.BEHIND : MemberFacts.Log.CAUGHT_UP;
       return new MemberFacts(Role.ACCEPTOR, tracker.detector().isAlive(id), false,
-          MemberFacts.Disk.GOOD, log, true, false, false, MemberFacts.Machine.KEEPS_UP);
+          MemberFacts.Disk.GOOD, log, true, false, false, MemberFacts.Machine.KEEPS_UP, false);
     }
   }
 }

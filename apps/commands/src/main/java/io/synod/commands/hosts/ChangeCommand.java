@@ -82,7 +82,7 @@ abstract class ChangeCommand implements Callable<Integer> {
   static String staying(JsonNode plan) {
     return "the replicas of " + some(HostConnection.texts(plan.path("staying"))) + " cannot leave:"
         + " no other host can take them, or too few of their replicas run. Add a host, or start"
-        + " those that are down";
+        + " those that are down. For a manual placement, use 'synod groups remove-replica'";
   }
 
   static String some(List<String> groups) {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.admin.HostChangeRequest;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.commands.cli.Progress;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,6 +48,10 @@ final class GroupChanges {
         description = "a passive acceptor, as in synod.members; may be repeated")
     private List<String> passives = List.of();
 
+    @Option(names = "--placement", paramLabel = "KIND",
+        description = "who chooses the hosts from then on: automatic (default), manual, every-host")
+    private String placement;
+
     private List<String> names() {
       if (count != null && (count < 1 || count > MAX_COUNT)) {
         throw CommandFailedException.usage("--count: expected a number from 1 to " + MAX_COUNT);
@@ -55,7 +61,8 @@ final class GroupChanges {
       List<String> names = count == null ? List.of(name)
           : IntStream.range(0, count).mapToObj(i -> name + "-" + i).toList();
       HostConnection.checked(() -> new GroupSpec(names.get(names.size() - 1), shape.variant(),
-          shape.copies(hosts.size()), hosts.stream().map(NodeId::of).toList(), passives));
+          shape.copies(hosts.size()), hosts.stream().map(NodeId::of).toList(), passives,
+          placement == null ? GroupPlacement.AUTOMATIC : HostChangeRequest.placement(placement)));
       return names;
     }
 
@@ -63,7 +70,7 @@ final class GroupChanges {
       ObjectNode change = shape.creation(names, hosts.size());
       hosts.forEach(change.putArray("hosts")::add);
       passives.forEach(change.putArray("passives")::add);
-      return change;
+      return placement == null ? change : change.put("placement", placement);
     }
 
     @Override
@@ -159,22 +166,100 @@ final class GroupChanges {
 
     @Override
     void make(HostConnection host) {
-      patience.check();
-      long start = System.nanoTime();
+      makeAndAwait(host, change(), name, patience, now -> now.contains(to));
+    }
+  }
+
+  /** Waits until the group is at hosts that are {@code wanted}. */
+  private static void makeAndAwait(HostConnection host, ObjectNode change, String name,
+      Patience patience, Predicate<List<String>> wanted) {
+    patience.check();
+    long start = System.nanoTime();
+    host.change(change);
+    boolean stuck = patience.waits() && patience.await(host, "moving " + name,
+        () -> host.get("/group", "group", name).path("moving").asBoolean() ? 1 : 0) > 0;
+    JsonNode group = host.get("/group", "group", name);
+    List<String> now = HostConnection.texts(group.path("hosts"));
+    ObjectNode result = ChangeCommand.object().put("group", name)
+        .put("moving", group.path("moving").asBoolean())
+        .put("millis", ChangeCommand.millisSince(start)).set("hosts", group.path("hosts"));
+    if (stuck || !wanted.test(now)) {
+      throw host.failure(result,
+          stuck ? patience.givenUp() : name + " was moved to " + now + " meanwhile");
+    }
+    host.print(result, name + (group.path("moving").asBoolean() ? " is moving to " : " is at ")
+        + String.join(", ", now));
+  }
+
+  /** Adds or removes the replica at one host. */
+  abstract static class OneReplica extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "the name of the group")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "HOST", description = "the host of the replica")
+    private String at;
+
+    @Mixin
+    private Patience patience;
+
+    abstract boolean adds();
+
+    @Override
+    ObjectNode change() {
+      return HostConnection.checked(() -> object()
+          .put("kind", adds() ? "add-replica" : "remove-replica")
+          .put("group", GroupId.checkedName(name)).put("host", NodeId.of(at).name()));
+    }
+
+    @Override
+    void make(HostConnection host) {
+      makeAndAwait(host, change(), name, patience, now -> now.contains(at) == adds());
+    }
+  }
+
+  @Command(name = "add-replica", sortOptions = false, mixinStandardHelpOptions = true,
+      description = {"Gives a group a replica at that host, and waits until it is there.",
+        "The placement of the group becomes manual."},
+      footer = {"", "Example: synod groups add-replica --server 127.0.0.1:8371 orders h4"})
+  static final class AddReplica extends OneReplica {
+    @Override
+    boolean adds() {
+      return true;
+    }
+  }
+
+  @Command(name = "remove-replica", sortOptions = false, mixinStandardHelpOptions = true,
+      description = {"Removes the replica of a group at that host, and waits until it is gone.",
+        "The placement of the group becomes manual."},
+      footer = {"", "Example: synod groups remove-replica --server 127.0.0.1:8371 orders h4"})
+  static final class RemoveReplica extends OneReplica {
+    @Override
+    boolean adds() {
+      return false;
+    }
+  }
+
+  @Command(name = "place", sortOptions = false, mixinStandardHelpOptions = true,
+      description = "Says who chooses the hosts of a group.",
+      footer = {"", "Example: synod groups place --server 127.0.0.1:8371 orders every-host"})
+  static final class Place extends ChangeCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "the name of the group")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "KIND", description = "automatic, manual or every-host")
+    private String placement;
+
+    @Override
+    ObjectNode change() {
+      HostConnection.checked(() -> HostChangeRequest.placement(placement));
+      return object().put("kind", "place").put("placement", placement)
+          .put("group", HostConnection.checked(() -> GroupId.checkedName(name)));
+    }
+
+    @Override
+    void make(HostConnection host) {
       host.change(change());
-      boolean stuck = patience.waits() && patience.await(host, "moving " + name,
-          () -> host.get("/group", "group", name).path("moving").asBoolean() ? 1 : 0) > 0;
-      JsonNode group = host.get("/group", "group", name);
-      List<String> now = HostConnection.texts(group.path("hosts"));
-      ObjectNode result = object().put("group", name)
-          .put("moving", group.path("moving").asBoolean())
-          .put("millis", millisSince(start)).set("hosts", group.path("hosts"));
-      if (stuck || !now.contains(to)) {
-        throw host.failure(result,
-            stuck ? patience.givenUp() : name + " was moved to " + now + " meanwhile");
-      }
-      host.print(result, name + (group.path("moving").asBoolean() ? " is moving to " : " is at ")
-          + String.join(", ", now));
+      host.print(object().put("group", name), "the placement of " + name + " is " + placement);
     }
   }
 

@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
     description = {"Shows, creates, changes, moves and deletes the groups of hosts, at any host.",
       "For one group, backup, snapshot, verify and limits take --group."},
     subcommands = {GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class,
+      GroupChanges.AddReplica.class, GroupChanges.RemoveReplica.class, GroupChanges.Place.class,
       GroupChanges.Unpin.class, ChangeGroupsCommand.class, RestoreGroupCommand.class,
       PlanCommand.OfGroups.class, RecoverCommand.OfGroups.class},
     footer = {"", "Example: synod groups --server 127.0.0.1:8371 list --state unavailable"})
@@ -107,6 +108,7 @@ public final class GroupsCommand implements Callable<Integer>, HostConnection.Ow
   private void printVariant(JsonNode group) {
     Table table = new Table("group", "value");
     table.row("tolerates", group.path("tolerates").asText("unknown"));
+    table.row("placement", group.path("placement").asText("automatic"));
     group.path("keys").properties()
         .forEach(key -> table.row(key.getKey(), key.getValue().asText()));
     table.print(host.out());

@@ -29,6 +29,7 @@ abstract class PlanCommand implements Callable<Integer> {
       description = {SUMMARY, CODES}, modelTransformer = Summaries.class,
       subcommands = {
         GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class,
+        GroupChanges.AddReplica.class, GroupChanges.RemoveReplica.class, GroupChanges.Place.class,
         GroupChanges.Unpin.class, ChangeGroupsCommand.class},
       footer = {"", "Example: synod groups plan --server 127.0.0.1:8371 move orders h1 h4"})
   static final class OfGroups extends PlanCommand {}

@@ -4,6 +4,7 @@ import static io.synod.server.OperatedHosts.offline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.HostInfo;
 import io.synod.files.OsDisk;
 import io.synod.server.OperatedHosts;
@@ -53,6 +54,20 @@ class NodeCommandsAtHostsTest {
       hosts.run(0, "groups", "unpin", "shard-0");
       await().atMost(Duration.ofSeconds(30)).until(() ->
           !hosts.host(0).group("shard-0").orElseThrow().preferredLeader().name().equals("h2"));
+    }
+  }
+
+  @Test
+  void anOperatorPlacesTheReplicasOfAGroup() throws Exception {
+    try (OperatedHosts hosts = new OperatedHosts(directory, 3, "synod.kv.shards = 1")) {
+      hosts.ask("SET", "a", "0");
+      assertThat(hosts.run(0, "groups", "plan", "remove-replica", "shard-0", "h1")).contains("h1");
+      assertThat(hosts.run(0, "groups", "remove-replica", "shard-0", "h1")).doesNotContain("h1");
+      assertThat(hosts.run(0, "groups", "add-replica", "shard-0", "h1")).contains("h1");
+      assertThat(hosts.run(0, "groups", "show", "shard-0")).containsPattern("placement +manual");
+      hosts.run(0, "groups", "place", "shard-0", "every-host");
+      assertThat(hosts.host(0).group("shard-0").orElseThrow().placement())
+          .isEqualTo(GroupPlacement.EVERY_HOST);
     }
   }
 

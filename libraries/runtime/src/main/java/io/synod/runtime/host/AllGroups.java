@@ -10,6 +10,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.PlacementWish;
 import io.synod.host.directory.Wire;
 import io.synod.runtime.config.check.FrameLimit;
 import io.synod.runtime.host.backup.AbsentHosts;
@@ -272,8 +273,11 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
     List<String> warnings = Blocking.await(catchUp().handle((done, failure) -> failure == null
         ? List.<String>of() : List.of("the placement service did not answer, so groups that " + self
             + " had not heard of are missing")));
+    int level = Blocking.await(host.<Integer>ask(
+        request -> request.done(host.core().administration().upgradeStatus().level())));
     return new BackupIndex(new TreeMap<>(host.known().constants()), host.known().entries().stream()
-        .map(group -> new BackupIndex.Group(group.id().name(), group.shape(), 0)).toList(),
+        .map(group -> new BackupIndex.Group(
+            group.id().name(), group.shape(), 0, PlacementWish.of(group, level))).toList(),
         warnings);
   }
 
@@ -324,8 +328,9 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
           host.<Boolean>ask(request -> host.core().administration().define(order, request)));
     }
     List<NodeId> hosts = host.known().takers();
-    NodeId first = hosts.isEmpty()
-        ? self : hosts.get(Math.floorMod(restores.getAndIncrement(), hosts.size()));
+    NodeId first = GroupRestore.hostsFor(group, host.known()).stream().findFirst().orElseGet(
+        () -> hosts.isEmpty() ? self
+            : hosts.get(Math.floorMod(restores.getAndIncrement(), hosts.size())));
     String upload = UUID.randomUUID().toString();
     uploads.put(upload, group.before(content));
     try {

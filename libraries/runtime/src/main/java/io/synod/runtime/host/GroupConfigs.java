@@ -50,6 +50,7 @@ final class GroupConfigs {
   private final InheritedKeys inherited;
   private final VariantKeys keys;
   private final Map<Shape, Template> templates = new ConcurrentHashMap<>();
+  private final Map<Shape, ShapeRules> rulesOfSizes = new ConcurrentHashMap<>();
   private final Set<Shape> requested = ConcurrentHashMap.newKeySet();
   /** By the shape, and the source of configurations with which its groups were founded. */
   private final Map<Map.Entry<Shape, String>, HostedNode.Composition> shared = new HashMap<>();
@@ -135,7 +136,14 @@ final class GroupConfigs {
     if (known.isEmpty() && requested.add(shape)) {
       background.execute(() -> usable(shape));
     }
-    return known.map(Template::rules);
+    return known.map(Template::rules)
+        .or(() -> ofAnySize(shape).flatMap(key -> Optional.ofNullable(rulesOfSizes.get(key))));
+  }
+
+  /** Groups that the application places change their size faster than a shape is loaded. */
+  private static Optional<Shape> ofAnySize(Shape shape) {
+    return Optional.of(shape).filter(its -> its.isUniform() && its.resolved().isPresent())
+        .map(its -> its.first(1));
   }
 
   /** Empty if this host cannot run that shape. A replica that tries to start reports why. */
@@ -161,6 +169,7 @@ final class GroupConfigs {
           new ConfigurationRules(new Quorums(config::quorum)::unchecked,
               NodeTraits.of(config.modules(), config.settings())),
           variant.quorum(), variant.mode())));
+      ofAnySize(shape).ifPresent(key -> rulesOfSizes.put(key, templates.get(shape).rules()));
     }
     return templates.get(shape);
   }

@@ -1,9 +1,12 @@
 package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
@@ -11,6 +14,7 @@ import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.host.backup.Blocking;
@@ -18,6 +22,7 @@ import io.synod.runtime.host.backup.Restoration;
 import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.StoredHeader;
+import io.synod.serving.host.KnownGroups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -41,6 +46,11 @@ final class GroupRestore {
   private final HostProcess host;
   private final String name;
   private final InputStream stream;
+
+  /** What the group begins with. */
+  interface Content {
+    GroupBackup open(String variant, NodeConfig config) throws StorageException;
+  }
 
   GroupRestore(HostProcess host, String name, InputStream stream) {
     this.host = host;
@@ -105,8 +115,26 @@ final class GroupRestore {
             .of(GroupSpec.MAX_COPIES, true));
     long token = (long) wanted.backup() << Integer.SIZE
         | Integer.toUnsignedLong(host.parts().random().nextInt());
-    return new Administration.NewGroup(
-        spec, wanted.copies() > 0 ? (any, resolved) -> full : growingTo(full), token, true);
+    return new Administration.NewGroup(placed(spec, wanted, full),
+        wanted.copies() > 0 ? (any, resolved) -> full : growingTo(full), token, true);
+  }
+
+  /** As the saved group was, as far as the request and these hosts allow it. */
+  private GroupSpec placed(GroupSpec spec, Restoration wanted, Shape shape) {
+    GroupPlacement kind = wanted.wish().placement();
+    List<NodeId> hosts = hostsFor(wanted, host.known());
+    if (kind == GroupPlacement.EVERY_HOST) {
+      return wanted.copies() == 0 && shape.isUniform() ? spec.placement(kind) : spec;
+    }
+    return hosts.size() == shape.roles().size() && hosts.get(0).equals(host.config().node())
+        ? spec.on(hosts).placement(kind) : spec.placement(kind);
+  }
+
+  /** The chosen hosts of the saved group; none unless all of them can take a replica. */
+  static List<NodeId> hostsFor(Restoration wanted, KnownGroups known) {
+    List<NodeId> able = known.hosts().stream().filter(other -> other.live() && !other.draining())
+        .map(HostInfo::name).toList();
+    return able.containsAll(wanted.wish().hosts()) ? wanted.wish().hosts() : List.of();
   }
 
   /** On fewer hosts the group begins with fewer copies, if its quorums allow that. */
@@ -146,7 +174,11 @@ final class GroupRestore {
                     + " 'synod groups change'"))
         .or(() -> host.known().entry(name).filter(GroupEntry::isGrowing).map(group -> name + " has "
             + group.layout().copies().size() + " of " + group.shape().roles().size() + " replicas,"
-            + " and gets the others when there are hosts for them"));
+            + " and gets the others when there are hosts for them"))
+        .or(() -> host.known().entry(name).map(group -> group.layout().hosts())
+            .filter(now -> !wanted.wish().hosts().isEmpty() && !now.equals(wanted.wish().hosts()))
+            .map(now -> name + " was at " + wanted.wish().hosts() + ", and is now at " + now
+                + ". If that matters, move its replicas with 'synod groups move'"));
   }
 
   /**
@@ -192,9 +224,14 @@ final class GroupRestore {
     } catch (StorageException e) {
       throw refusal(e.getMessage(), e);
     }
-    Administration.NewGroup group = chosen.apply(reader.header());
+    return run(chosen.apply(reader.header()),
+        (variant, config) -> GroupBackup.of(variant, config, reader), again);
+  }
+
+  /** Blocks until the first replica has that content. */
+  GroupId run(Administration.NewGroup group, Content content, BooleanSupplier again) {
     ReplicaParts parts = host.parts();
-    GroupBackup backup = open(group.shapes().of(GroupSpec.MAX_COPIES, true), reader);
+    GroupBackup backup = open(group.shapes().of(GroupSpec.MAX_COPIES, true), content);
     parts.backups().put(group.token(), backup);
     CompletableFuture<GroupId> created = create(group, again, MAX_REPETITIONS);
     // The creation does not wait as long as a large backup may need.
@@ -224,10 +261,9 @@ final class GroupRestore {
         }, host.groups().threads());
   }
 
-  private GroupBackup open(Shape shape, BackupReader reader) {
+  private GroupBackup open(Shape shape, Content content) {
     try {
-      return new GroupBackup(
-          shape.label(), host.parts().configs().template(shape.first(1)).config(), reader);
+      return content.open(shape.label(), host.parts().configs().template(shape.first(1)).config());
     } catch (InvalidConfigurationException e) {
       throw refusal("it would begin with one replica: " + e.getMessage(), e);
     } catch (StorageException e) {

@@ -13,6 +13,7 @@ import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.UpgradeStatus;
+import io.synod.api.replication.StateMachine;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -75,6 +77,14 @@ final class HostHandle implements ServerHost, PortOwner {
       String name, Optional<String> variant, int copies, InputStream backup) {
     GroupRestore restore = new GroupRestore(host, name, backup);
     return forCaller(restore.start(header -> restore.asBefore(header, variant, copies)));
+  }
+
+  @Override
+  public CompletionStage<GroupId> importState(
+      GroupSpec group, Callable<? extends StateMachine> filled) {
+    GroupImport task = new GroupImport(
+        host, Objects.requireNonNull(group, "group"), Objects.requireNonNull(filled, "filled"));
+    return forCaller(Blocking.on(host.groups().threads(), task::run));
   }
 
   @Override
@@ -203,7 +213,21 @@ final class HostHandle implements ServerHost, PortOwner {
       return forCaller(prepared(configure)
           .thenCompose(shapes -> plan(shapes).thenCompose(passed -> reshape(shapes))));
     }
-    return forCaller(host.ask(request -> host.core().administration().change(change, request)));
+    return forCaller(withRules(change).thenCompose(
+        any -> host.ask(request -> host.core().administration().change(change, request))));
+  }
+
+  /** A host that has just heard of a group must load its plugins to judge another size. */
+  private CompletionStage<?> withRules(HostChange change) {
+    String group = change instanceof HostChange.AddReplica c ? c.group()
+        : change instanceof HostChange.RemoveReplica c ? c.group()
+        : change instanceof HostChange.SetPlacement c ? c.group() : null;
+    return group == null || group.equals(GroupEntry.MASTER.name())
+        ? CompletableFuture.completedStage(null)
+        : host.<List<GroupEntry>>ask(
+                request -> host.core().administration().changeable(List.of(group), request))
+            .thenApplyAsync(found -> host.parts().configs().usable(found.get(0).shape()),
+                host.parts().background());
   }
 
   @Override
@@ -215,7 +239,8 @@ final class HostHandle implements ServerHost, PortOwner {
       return planGroups(configure)
           .thenApply(plans -> plans.stream().flatMap(plan -> plan.moves().stream()).toList());
     }
-    return forCaller(host.ask(request -> host.core().administration().plan(change, request)));
+    return forCaller(withRules(change).thenCompose(
+        any -> host.ask(request -> host.core().administration().plan(change, request))));
   }
 
   @Override

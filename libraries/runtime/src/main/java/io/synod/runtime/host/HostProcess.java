@@ -336,10 +336,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     if (earlier.isEmpty()) {
       node.started().thenRun(() -> lines.announce(plan.group(), line));
     }
-    node.start(() -> {
-      node.started().thenAccept(started -> clients.ended(started.serving()));
-      replicas.remove(node).complete(null);
-    });
+    node.started().thenAcceptBoth(node.served(), (its, end) -> clients.ended(its.serving()));
+    node.start(() -> replicas.remove(node).complete(null));
     return node;
   }
 

@@ -18,6 +18,7 @@ import io.synod.runtime.config.Origin;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.node.HostedNode;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -106,9 +107,12 @@ final class InheritedKeys {
     return group.isMaster() ? ofMaster(own) : own;
   }
 
-  /** Limits that are meant for the application must not keep the master from working. */
+  /**
+   * Limits that are meant for the application must not keep the master from working. It has no
+   * logical state, so a comparison of states could only warn; its results are still compared.
+   */
   private Settings ofMaster(Settings inherited) {
-    Settings settings = inherited;
+    Settings settings = inherited.with(ReplicationSettings.VERIFY_EVERY, Duration.ZERO);
     for (Setting<Long> limit
         : List.of(ReplicationSettings.MAX_COMMAND, ReplicationSettings.MAX_RESULT)) {
       if (given().anyMatch(value -> value.setting().equals(limit))) {

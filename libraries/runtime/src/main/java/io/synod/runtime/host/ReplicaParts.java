@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -223,6 +224,13 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   public StateMachine machine(ReplicaPlan plan) {
     return plan.master().orElseGet(() -> Objects.requireNonNull(
         inputs.machines().apply(plan.group().id()), "machines(…) has returned null"));
+  }
+
+  @Override
+  public CompletableFuture<?> machineMayStart(ReplicaPlan plan) {
+    return plan.group().isMaster() ? CompletableFuture.completedFuture(null)
+        : Objects.requireNonNull(inputs.machinesStartAfter().apply(plan.group().id()),
+            "machinesStartAfter(…) has returned null").toCompletableFuture();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.runtime.host;
 
+import io.synod.api.format.Feature;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -8,6 +9,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.PlacementWish;
 import io.synod.host.directory.Shape;
 import io.synod.node.Survivors;
 import io.synod.runtime.config.NodeConfig;
@@ -101,7 +103,8 @@ public final class SurvivingGroup {
   }
 
   BackupIndex.Group inIndex() {
-    return new BackupIndex.Group(group.id().name(), group.shape(), 0);
+    return new BackupIndex.Group(group.id().name(), group.shape(), 0,
+        PlacementWish.of(group, Feature.HOSTS.level())); // the level of stopped hosts is not known
   }
 
   /** The hosts whose copies were read. */

@@ -11,21 +11,27 @@ import io.synod.codec.KryoCodec;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.BackupReader;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** A backup on its way from a caller to the first replica of a new group in a host. */
+/** A backup or an imported state on its way to the first replica of a new group in a host. */
 public final class GroupBackup {
   /** For {@link BackupHeader#part}. No file can set it: a host gives it to each replica. */
   static final Setting<String> PART =
       Setting.text("synod.group.part", "", "the part of the data that backups name");
 
-  private final BackupReader reader;
+  private final Source source;
   private final CompletableFuture<Written> written = new CompletableFuture<>();
 
   /** After a failure, the replica does not start. */
   public record Written(GroupId group, Optional<Throwable> failure) {}
+
+  private interface Source {
+    void write(NodeConfig config, LogNode.Composer layers, Supplier<StateMachine> empty)
+        throws StorageException;
+  }
 
   /** Whether a replica with this configuration would start from a restored log. */
   public static boolean fits(NodeConfig config) {
@@ -33,13 +39,30 @@ public final class GroupBackup {
   }
 
   /** {@code config} is that of a replica of the group. */
-  public GroupBackup(String variant, NodeConfig config, BackupReader backup)
+  public static GroupBackup of(String variant, NodeConfig config, BackupReader backup)
       throws StorageException {
+    requireLog(variant, config);
+    return new GroupBackup(
+        (own, layers, empty) -> BackupRestorer.write(own, layers, empty.get(), backup));
+  }
+
+  /** The same for the state of that machine. Calls {@code filled}, which may block. */
+  public static GroupBackup imported(String variant, NodeConfig config,
+      Callable<? extends StateMachine> filled) throws StorageException {
+    requireLog(variant, config);
+    StateMachine machine = StateImport.load(filled);
+    return new GroupBackup((own, layers, empty) -> StateImport.write(own, layers, machine));
+  }
+
+  private GroupBackup(Source source) {
+    this.source = source;
+  }
+
+  private static void requireLog(String variant, NodeConfig config) throws StorageException {
     if (!BackupRestorer.keepsLog(config)) {
       throw new StorageException("a replica of " + variant + " in this host keeps"
           + " no log on disk, so it would not start from a restored one");
     }
-    this.reader = backup;
   }
 
   /** The configuration with which the backups of a replica name its part of the data. */
@@ -60,7 +83,7 @@ public final class GroupBackup {
   void write(GroupId group, NodeConfig config, LogNode.Composer layers,
       Supplier<StateMachine> machine) throws StorageException {
     try {
-      BackupRestorer.write(config, layers, machine.get(), reader);
+      source.write(config, layers, machine);
     } catch (StorageException | RuntimeException | Error e) {
       written.complete(new Written(group, Optional.of(e)));
       throw e;

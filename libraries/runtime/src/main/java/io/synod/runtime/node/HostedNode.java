@@ -28,6 +28,7 @@ import io.synod.host.replica.HostedReplica;
 import io.synod.node.InHost;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
+import io.synod.replication.machine.MachineCalls;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.Commons;
@@ -80,10 +81,12 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private final HostBudget.Part budget;
   private final Executor outlet;
   private final CompletableFuture<Started> started = new CompletableFuture<>();
+  private final CompletableFuture<Void> served = new CompletableFuture<>();
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private volatile NodeHandle handle;
   private volatile String machineClass;
+  private volatile boolean awaitsApplication;
   private LogNode node;
   private Shutdown shutdown;
   private ReplicaShare share;
@@ -144,6 +147,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     /** May block. */
     StateMachine machine(ReplicaPlan plan);
 
+    /** Completes when the state machine may be called; may block. */
+    CompletableFuture<?> machineMayStart(ReplicaPlan plan);
+
     /** Opens or creates the store of the replica; may block. */
     Storage storage(ReplicaPlan plan, NodeConfig config) throws StorageException;
   }
@@ -195,6 +201,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     return started;
   }
 
+  /** Completed when it takes no more requests, because it or its state machine has ended. */
+  public CompletionStage<Void> served() {
+    return served;
+  }
+
   private void boot(Transport network) throws StorageException {
     Composition composition;
     try {
@@ -207,8 +218,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     share = new ReplicaShare(commons.counts());
     measurements = parts.measurements(plan).alsoFor(share);
     replica.watch(measurements::received);
+    CompletableFuture<?> mayStart = parts.machineMayStart(plan);
     if (plan.beginsWithBackup()) {
-      restore(composition, network);
+      restore(composition, network, mayStart);
     }
     Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
         replica.timers(), replica.register(plan.group().id()));
@@ -217,6 +229,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), commons);
     shutdown = new Shutdown(toString(), threads, node.resources());
+    postponeMachine(mayStart);
     Runnable replayed = budget.replay(parts.journalBytes(plan));
     try {
       NodeStarter.boot(config, node, replay -> {});
@@ -237,7 +250,25 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     });
   }
 
-  private void restore(Composition composition, Transport network) throws StorageException {
+  private void postponeMachine(CompletableFuture<?> mayStart) {
+    if (!mayStart.isDone() || mayStart.isCompletedExceptionally()) {
+      MachineCalls calls = node.core().replication().calls();
+      calls.postpone();
+      awaitsApplication = true;
+      EventLoop loop = threads.loop();
+      mayStart.whenComplete((any, failure) -> loop.post(() -> {
+        if (failure != null) {
+          throw new IllegalStateException(
+              "the stage of machinesStartAfter(…) has failed: " + failure, failure);
+        }
+        calls.open();
+        awaitsApplication = false;
+      }));
+    }
+  }
+
+  private void restore(Composition composition, Transport network, CompletableFuture<?> mayStart)
+      throws StorageException {
     NodeConfig config = composition.config();
     Optional<GroupBackup> backup = plan.needsBackup() ? parts.backup(plan) : Optional.empty();
     if (backup.isPresent()) {
@@ -245,7 +276,10 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       parts.unrestored().add(plan.group().id());
       backup.get().write(plan.group().id(), config,
           new Layers(plan, composition, network, never, CompareAndSetRegister.NONE),
-          () -> parts.machine(plan));
+          () -> {
+            mayStart.join(); // the group has no other replica yet, so there is nothing to vote on
+            return parts.machine(plan);
+          });
       parts.unrestored().remove(plan.group().id());
     } else {
       try (Storage storage = parts.storage(plan.used(), config)) {
@@ -275,7 +309,23 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     if (!isUnloaded || failure.isPresent()) {
       line.ended(failure.map(any -> stop));
     }
-    plan.link().ended(failure);
+    served.complete(null);
+    // A call that does not return must not run beside the next state machine of the group.
+    (node == null ? CompletableFuture.<Void>completedStage(null) : node.machineClosed())
+        .whenComplete((done, thrown) -> plan.link().ended(failure));
+  }
+
+  @Override
+  public void closeMachine(Runnable then) {
+    post(running -> running.closeMachine(() -> {
+      started.completeExceptionally(
+          new IllegalStateException("the replica " + this + " is replaced by a new one"));
+      line.unloadIf(() -> true);
+      line.ended(Optional.empty());
+      served.complete(null);
+      node.closeMachine();
+      node.machineClosed().whenComplete((done, thrown) -> then.run());
+    }));
   }
 
   @Override
@@ -323,6 +373,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   @Override
   public void post(Consumer<HostedReplica> task) {
     threads.loop().post(() -> task.accept(replica));
+  }
+
+  @Override
+  public boolean awaitsApplication() {
+    return awaitsApplication;
   }
 
   @Override

@@ -67,11 +67,10 @@ import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
 import io.synod.serving.space.QueueSpace;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -96,6 +95,8 @@ final class LogNode implements NodeKind<Node> {
   private final ClientGateway clients;
   /** Complete once the node has started. */
   private final CompletableFuture<Membership> membership = new CompletableFuture<>();
+  /** The last call of the state machine, once that is asked for. */
+  private CompletableFuture<Void> lastCall = CompletableFuture.completedFuture(null);
   private final Optional<InHost> inHost;
   private final Optional<String> refusalOfEmptyStore;
 
@@ -406,11 +407,22 @@ final class LogNode implements NodeKind<Node> {
     passives.close();
   }
 
+  /** After the last slice. The node goes on. */
+  void closeMachine() {
+    environment.snapshots()
+        .closeMachine(last -> lastCall = CompletableFuture.runAsync(last, threads.machine()));
+  }
+
+  /** Completes when a state machine that was to be closed runs no more. Loop thread only. */
+  CompletionStage<Void> machineClosed() {
+    return lastCall;
+  }
+
   private void closeStore() {
-    List<CompletableFuture<Void>> lastCall = new ArrayList<>(1);
-    closeSnapshots(config, environment, last -> lastCall.add(worker.finish(last)));
-    if (core.layers().machine() instanceof DiskStateMachine && !lastCall.get(0).isDone()) {
-      lastCall.get(0).thenRun(storage()::close); // it may still write to its directory
+    closeSnapshots(config, environment,
+        last -> lastCall = lastCall.isDone() ? worker.finish(last) : lastCall);
+    if (core.layers().machine() instanceof DiskStateMachine && !lastCall.isDone()) {
+      lastCall.thenRun(storage()::close); // it may still write to its directory
     } else {
       storage().close();
     }

@@ -66,8 +66,7 @@ final class StateImport {
         NodeAssembly inside = assembly.with(NewStore.at(config, unfinished));
         refuseIfCalled(inside);
         LOG.info("[{}] imports the first state of the cluster", config.node());
-        BackupRestorer.write(inside.config(), inside::compose, load(filled),
-            SnapshotThread::placeOf, state -> state.replayNothing().last());
+        write(inside.config(), inside::compose, load(filled));
       });
     } catch (NotListening e) {
       throw e.why();
@@ -102,7 +101,14 @@ final class StateImport {
     }
   }
 
-  private static StateMachine load(Callable<? extends StateMachine> filled)
+  /** Writes a store whose first snapshot is that of this machine. */
+  static void write(NodeConfig config, LogNode.Composer layers, StateMachine filled)
+      throws StorageException {
+    BackupRestorer.write(
+        config, layers, filled, SnapshotThread::placeOf, state -> state.replayNothing().last());
+  }
+
+  static StateMachine load(Callable<? extends StateMachine> filled)
       throws StorageException {
     StateMachine machine;
     try {

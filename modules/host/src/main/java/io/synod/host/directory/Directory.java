@@ -2,9 +2,9 @@ package io.synod.host.directory;
 
 import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
@@ -22,9 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -206,8 +205,11 @@ public final class Directory implements StateMachine {
       return last.get(); // also if it is deleted: a late repetition must not bring it back
     } else if (last.isPresent() && !last.get().isDeleted()) {
       Shape shape = last.get().shape();
-      boolean same = Stream.of(shape, last.get().founding()).map(Shape::unresolved)
-          .anyMatch(order.shape().unresolved()::equals);
+      // Hosts that ask at the same time may know different numbers of hosts.
+      UnaryOperator<Shape> asked = order.placement() == GroupPlacement.EVERY_HOST
+          ? any -> any.first(1).unresolved() : Shape::unresolved;
+      boolean same = Stream.of(shape, last.get().founding()).map(asked)
+          .anyMatch(asked.apply(order.shape())::equals);
       refuseIf(order.restored() || !same || last.get().isMaster(),
           "the group " + order.name() + " exists already, with " + shape.roles().size()
               + " copies of " + shape.label());
@@ -219,9 +221,11 @@ public final class Directory implements StateMachine {
     GroupId id = new GroupId(order.name(), entries.next());
     List<Copy> copies = hosts.stream().map(this::newCopy).toList();
     boolean grows = order.restored() && copies.size() > 1;
+    boolean pinned = order.pins()
+        || !grows && hosts.equals(order.first()) && order.placement() != GroupPlacement.EVERY_HOST;
     GroupEntry group = new GroupEntry(id, entries.next(), order.shape(),
         grows ? copies.subList(0, 1) : copies, order.token(), order.restored(),
-        new Layout(copies, List.of(), 0, grows, !grows && hosts.equals(order.first()), false),
+        new Layout(copies, List.of(), 0, grows, pinned, false, order.placement(), List.of()),
         floor, Optional.empty());
     entries.put(group);
     return group;
@@ -255,40 +259,20 @@ public final class Directory implements StateMachine {
     registers.remove(id.generation());
   }
 
-  /**
-   * A copy that leaves never returns, so each new target has a member that no era has named. A
-   * leader that still works on an older target can therefore not make it after the new one.
-   */
   private void place(Order.Place order) {
     GroupEntry group = group(order.group());
-    Layout old = group.layout();
-    List<NodeId> hosts = order.hosts();
-    List<Role> roles = group.shape().roles();
     refuseIf(group.version() != order.version(), "the group has changed meanwhile: try again");
-    refuseIf(hosts.size() < old.copies().size() || hosts.size() > roles.size()
-        || hosts.stream().distinct().count() < hosts.size()
-        || order.leader() < 0 || order.leader() >= hosts.size()
-        || !roles.get(order.leader()).leads(),
-        "the group " + group.id().name() + " cannot have its copies at " + hosts);
-    IntPredicate stays = i -> i < old.copies().size() && i != order.renewed()
-        && old.copies().get(i).host().equals(hosts.get(i));
-    IntStream.range(0, hosts.size()).filter(stays.negate()).forEach(i -> {
-      host(hosts.get(i));
-      new HostChoice(entries, entries.loads(), hosts).requireSite(hosts.get(i), group.shape(), i);
-    });
-    List<Copy> copies = IntStream.range(0, hosts.size())
-        .mapToObj(i -> stays.test(i) ? old.copies().get(i) : newCopy(hosts.get(i))).toList();
-    put(group, new Layout(copies, old.all().stream().filter(c -> !copies.contains(c)).toList(),
-        order.leader(), old.moving() || !copies.equals(old.copies()), old.pinned() || order.pins(),
-        old.degraded()));
+    entries.put(new Relocation(entries, group, order).entry(this::newCopy));
   }
 
   private void unpin(Order.Unpin order) {
     require(Wire.GROWTH);
     GroupEntry group = group(order.group());
-    if (group.layout().pinned()) {
+    GroupPlacement kind = group.layout().placement();
+    if (group.layout().pinned() || kind == GroupPlacement.MANUAL) {
       refuseIf(group.version() != order.version(), "the group has changed meanwhile: try again");
-      put(group, group.layout().unpinned());
+      put(group, group.layout()
+          .placed(kind == GroupPlacement.MANUAL ? GroupPlacement.AUTOMATIC : kind, false));
     }
   }
 
@@ -343,7 +327,9 @@ public final class Directory implements StateMachine {
     if (order.duty() == HostEntry.Duty.REMOVED) {
       entries.groups().forEach(group -> refuseIf(
           group.layout().all().stream().anyMatch(copy -> copy.host().equals(host.name())),
-          host.name() + " still has a copy of " + group.id().name() + ": drain it first"));
+          host.name() + " still has a copy of " + group.id().name()
+              + (group.layout().placement() == GroupPlacement.MANUAL
+                  ? ": remove that with 'synod groups remove-replica'" : ": drain it first")));
     }
     entries.put(new HostEntry(host.profile(), entries.next(), order.duty()));
   }

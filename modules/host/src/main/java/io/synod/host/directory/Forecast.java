@@ -1,6 +1,7 @@
 package io.synod.host.directory;
 
 import io.synod.api.host.CopyMove;
+import io.synod.api.host.GroupPlacement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,10 @@ public final class Forecast {
   }
 
   private static Stream<CopyMove> moves(Optional<GroupEntry> before, GroupEntry after) {
+    if (after.layout().placement() != GroupPlacement.AUTOMATIC && before
+        .filter(known -> known.revisionNumber() != after.revisionNumber()).isPresent()) {
+      return ofReshaping(before.get(), after).stream();
+    }
     List<Copy> old = before.map(group -> group.layout().copies()).orElse(List.of());
     List<Copy> now = after.layout().copies();
     return IntStream.range(0, Math.max(old.size(), now.size()))

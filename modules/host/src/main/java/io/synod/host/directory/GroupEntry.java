@@ -88,6 +88,26 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
         tokenFloor, changes.map(kept -> kept.in(newLayout)));
   }
 
+  /** For a question: the group as it would be with only these of its copies. */
+  public GroupEntry withOnly(List<Copy> copies) {
+    return new GroupEntry(id, version, shape.resized(copies.size()), List.of(), token, restored,
+        new Layout(copies, List.of(), 0, false, false, false));
+  }
+
+  /** Whether that copy, if it leaves, could later take the place of any other in the main role. */
+  boolean mayReturn(Copy copy) {
+    int position = layout.copies().indexOf(copy);
+    return position < 0 ? layout.returnable().contains(copy.number())
+        : shape.resolved().isPresent() && shape.roles().get(position) == shape.roles().get(0);
+  }
+
+  /** With another shape, or copies that an earlier target may have had, too. */
+  GroupEntry revised(long number, Shape newShape, Layout wanted, List<Revision.Outdated> outdated) {
+    boolean needsEra = layout.moving() && layout.all().containsAll(wanted.copies());
+    return with(number, newShape, wanted,
+        Optional.of(new Revision(number, founding(), usesMaster(), outdated, needsEra)));
+  }
+
   /** The shape of era 0. */
   public Shape founding() {
     return revision.map(Revision::founding).orElse(shape);
@@ -156,7 +176,8 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     return new GroupInfo(id, shape.label(), layout.copies().stream()
         .sorted(Comparator.comparingLong(Copy::number)).map(Copy::host).toList(),
         layout.leaving().stream().map(Copy::host).toList(), layout.preferred().host(),
-        layout.moving() || restarting().isPresent(), restarting().map(Copy::host));
+        layout.moving() || restarting().isPresent(), restarting().map(Copy::host),
+        layout.placement());
   }
 
   void writeTo(DataOutputStream out) throws IOException {

@@ -50,6 +50,11 @@ public final class HostChoice {
     return serving.size();
   }
 
+  /** How many of them could take a copy of that shape. */
+  public int able(Shape shape) {
+    return (int) free(List.of(), shape).count();
+  }
+
   boolean serves(NodeId name) {
     return serving.stream().anyMatch(host -> host.name().equals(name));
   }
@@ -74,11 +79,12 @@ public final class HostChoice {
   }
 
   private Stream<NodeId> free(List<NodeId> others, Shape shape) {
-    return able(shape).stream().filter(host -> !others.contains(host.name()) && hasRoom(host))
+    return withPlugins(shape).stream()
+        .filter(host -> !others.contains(host.name()) && hasRoom(host))
         .map(HostEntry::name);
   }
 
-  private List<HostEntry> able(Shape shape) {
+  private List<HostEntry> withPlugins(Shape shape) {
     return shape.resolved().map(variant -> able.computeIfAbsent(variant, first -> serving.stream()
         .filter(host -> host.profile().lack(variant).isEmpty()).toList())).orElse(serving);
   }

@@ -1,10 +1,12 @@
 package io.synod.host.directory;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.model.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -16,17 +18,26 @@ import java.util.stream.Stream;
  * @param moving whether the group has still to report that its members are {@code copies}
  * @param pinned whether an operator has chosen the hosts
  * @param degraded whether the group has suspended a member, as it does when it is busy
+ * @param returnable the numbers of the leaving copies that have the role of position 0, and are
+ *     the newest at their hosts
  */
 public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean moving,
-    boolean pinned, boolean degraded) {
+    boolean pinned, boolean degraded, GroupPlacement placement, List<Long> returnable) {
   static final Layout DELETED = new Layout(List.of(), List.of(), 0, false, false, false);
 
   public Layout {
     copies = List.copyOf(copies);
     leaving = List.copyOf(leaving);
+    returnable = List.copyOf(returnable);
     if (leader < 0 || leader >= Math.max(1, copies.size())) {
       throw new IllegalArgumentException("no replica has the position " + leader);
     }
+  }
+
+  /** For a group that the master places, and whose leaving copies cannot return. */
+  public Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean moving, boolean pinned,
+      boolean degraded) {
+    this(copies, leaving, leader, moving, pinned, degraded, GroupPlacement.AUTOMATIC, List.of());
   }
 
   /** The copies and those that leave. */
@@ -46,22 +57,40 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     return copies.get(leader);
   }
 
-  /** On its way to these copies. The others leave. */
-  Layout movingTo(List<Copy> wanted) {
-    return new Layout(wanted, all().stream().filter(copy -> !wanted.contains(copy)).toList(), 0,
-        true, pinned, degraded);
+  /** Whether its host has a newer copy, which then gets the state machine. */
+  public boolean isSuperseded(Copy copy) {
+    return all().stream()
+        .anyMatch(other -> other.host().equals(copy.host()) && other.number() > copy.number());
+  }
+
+  /** The leaving copies that a new target may name again. */
+  Stream<Copy> spares() {
+    return leaving.stream().filter(copy -> returnable.contains(copy.number()));
+  }
+
+  /** On its way to these copies. The others leave, and some of them may return. */
+  Layout movingTo(List<Copy> wanted, int newLeader, Predicate<Copy> mayReturn) {
+    List<Copy> others = all().stream().filter(copy -> !wanted.contains(copy)).toList();
+    return new Layout(wanted, others, newLeader, true, pinned, degraded, placement, others.stream()
+        .filter(mayReturn)
+        .filter(copy -> wanted.stream().noneMatch(kept -> kept.host().equals(copy.host())))
+        .map(Copy::number).toList());
   }
 
   Layout settled() {
-    return new Layout(copies, List.of(), leader, false, pinned, degraded);
+    return new Layout(copies, List.of(), leader, false, pinned, degraded, placement, List.of());
   }
 
-  Layout unpinned() {
-    return new Layout(copies, leaving, leader, moving, false, degraded);
+  Layout ledBy(int position) {
+    return new Layout(copies, leaving, position, moving, pinned, degraded, placement, returnable);
+  }
+
+  Layout placed(GroupPlacement kind, boolean isPinned) {
+    return new Layout(copies, leaving, leader, moving, isPinned, degraded, kind, returnable);
   }
 
   Layout degraded(boolean is) {
-    return new Layout(copies, leaving, leader, moving, pinned, is);
+    return new Layout(copies, leaving, leader, moving, pinned, is, placement, returnable);
   }
 
   void writeTo(DataOutputStream out) throws IOException {
@@ -71,10 +100,13 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     out.writeBoolean(moving);
     out.writeBoolean(pinned);
     out.writeBoolean(degraded);
+    Wire.placement(placement, out);
+    Wire.addedList(returnable, (number, to) -> to.writeLong(number), out);
   }
 
   static Layout readFrom(DataInputStream in) throws IOException {
     return new Layout(Wire.list(in, Copy::readFrom), Wire.list(in, Copy::readFrom), in.readByte(),
-        in.readBoolean(), in.readBoolean(), in.readBoolean());
+        in.readBoolean(), in.readBoolean(), in.readBoolean(), Wire.placement(in),
+        Wire.addedList(in, DataInputStream::readLong));
   }
 }

@@ -1,8 +1,10 @@
 package io.synod.host.directory;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.model.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** A command or a query for the {@link Directory}. Each may arrive twice, or late. */
@@ -32,9 +34,12 @@ public sealed interface Order {
    * @param tokenFloor by the clock of the sender, in case the name has been used before; 0 while
    *     the level has no floors
    * @param later so many of the last copies of the shape are made when there are hosts for them
+   * @param pins whether the sender has named all hosts; without it only a group that is not
+   *     restored is pinned by that
    */
   record Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
-      boolean restored, long tokenFloor, int later) implements Order {
+      boolean restored, long tokenFloor, int later, GroupPlacement placement, boolean pins)
+      implements Order {
 
     public Create {
       if (later < 0 || later >= shape.roles().size()) {
@@ -42,7 +47,14 @@ public sealed interface Order {
       }
     }
 
-    /** With all its copies. */
+    /** For a group that the master places. */
+    public Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
+        boolean restored, long tokenFloor, int later) {
+      this(name, shape, first, live, token, restored, tokenFloor, later, GroupPlacement.AUTOMATIC,
+          false);
+    }
+
+    /** The same with all its copies. */
     public Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
         boolean restored, long tokenFloor) {
       this(name, shape, first, live, token, restored, tokenFloor, 0);
@@ -59,9 +71,26 @@ public sealed interface Order {
    * Gives a group other hosts or another leader, unless its entry has changed since.
    *
    * @param renewed the position of a copy that is made again at the same host, or -1
+   * @param placement if it is present, the group gets it, and as many copies as there are hosts.
+   *     Each host then keeps its copy, whatever its position is
    */
   record Place(GroupId group, long version, List<NodeId> hosts, int renewed, int leader,
-      boolean pins) implements Order {}
+      boolean pins, Optional<GroupPlacement> placement) implements Order {
+
+    /** With the same shape and placement. */
+    public Place(
+        GroupId group, long version, List<NodeId> hosts, int renewed, int leader, boolean pins) {
+      this(group, version, hosts, renewed, leader, pins, Optional.empty());
+    }
+
+    /** Gives that group these hosts. Its preferred leader stays if it can. */
+    public static Place at(
+        GroupEntry group, List<NodeId> hosts, GroupPlacement placement, boolean pins) {
+      return new Place(group.id(), group.version(), hosts, -1,
+          Math.max(0, hosts.indexOf(group.layout().preferred().host())), pins,
+          Optional.of(placement));
+    }
+  }
 
   /** Ends what {@link Place#pins} has begun, unless the entry has changed since. */
   record Unpin(GroupId group, long version) implements Order {}
@@ -74,9 +103,16 @@ public sealed interface Order {
    *
    * @param live hosts among which the master may choose for new copies
    * @param durable whether its replicas keep their state and their votes over a restart
+   * @param unfit the hosts whose copies go first if the group shrinks, the worst one first
    */
-  record Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable)
-      implements Order {}
+  record Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable,
+      List<NodeId> unfit) implements Order {
+
+    /** All copies are fit. */
+    public Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable) {
+      this(group, revision, shape, live, durable, List.of());
+    }
+  }
 
   /** That copy runs with the keys of this revision, and takes part in its group again. */
   record Restarted(GroupId group, long revision, long copy) implements Order {}

@@ -30,6 +30,8 @@ final class OrderFormat {
       out.writeBoolean(o.restored());
       Wire.floor(o.tokenFloor(), out);
       Wire.added(Wire.GROWTH, o.later(), 0, (later, to) -> to.writeInt(later), out);
+      Wire.placement(o.placement(), out);
+      Wire.flag(o.pins(), out);
     } else if (order instanceof Order.Define o) {
       out.writeByte('N');
       Wire.constants(o.constants(), out);
@@ -58,6 +60,7 @@ final class OrderFormat {
       out.writeByte(o.renewed());
       out.writeByte(o.leader());
       out.writeBoolean(o.pins());
+      Wire.addedList(o.placement().stream().toList(), Wire::placement, out);
     } else if (order instanceof Order.Unpin o) {
       begin('U', o.group(), out);
       Wire.added(Wire.GROWTH, o.version(), 0L, (number, to) -> to.writeLong(number), out);
@@ -70,6 +73,7 @@ final class OrderFormat {
       o.shape().writeTo(out);
       Wire.list(o.live(), Wire::name, out);
       out.writeBoolean(o.durable());
+      Wire.addedList(o.unfit(), Wire::name, out);
     } else if (order instanceof Order.Restarted o) {
       begin('T', o.group(), out);
       Wire.added(Wire.VARIANTS, o.revision(), 0L, (number, to) -> to.writeLong(number), out);
@@ -107,7 +111,8 @@ final class OrderFormat {
       case 'M' -> new Order.Mark(in.readLong(), in.readLong());
       case 'C' -> new Order.Create(GroupId.checkedName(in.readUTF()), Shape.readFrom(in), names(in),
           names(in), in.readLong(), in.readBoolean(), Wire.floor(in),
-          Wire.added(Wire.GROWTH, in, 0, DataInputStream::readInt));
+          Wire.added(Wire.GROWTH, in, 0, DataInputStream::readInt), Wire.placement(in),
+          Wire.flag(in));
       case 'N' -> new Order.Define(Wire.constants(in));
       case 'A' -> new Order.Assign(
           Wire.name(in), in.readLong(), Wire.constant(in, HostEntry.Duty.class));
@@ -115,12 +120,13 @@ final class OrderFormat {
       case 'V' -> new Order.Version();
       case 'D' -> new Order.Delete(Wire.group(in));
       case 'P' -> new Order.Place(Wire.group(in), in.readLong(), names(in), in.readByte(),
-          in.readByte(), in.readBoolean());
+          in.readByte(), in.readBoolean(),
+          Wire.addedList(in, Wire::placement).stream().findFirst());
       case 'U' -> new Order.Unpin(
           Wire.group(in), Wire.added(Wire.GROWTH, in, 0L, DataInputStream::readLong));
       case 'E' -> new Order.Resolve(Wire.group(in), Wire.variant(in));
-      case 'H' -> new Order.Reshape(
-          Wire.group(in), in.readLong(), Shape.readFrom(in), names(in), in.readBoolean());
+      case 'H' -> new Order.Reshape(Wire.group(in), in.readLong(), Shape.readFrom(in), names(in),
+          in.readBoolean(), Wire.addedList(in, Wire::name));
       case 'T' -> new Order.Restarted(Wire.group(in),
           Wire.added(Wire.VARIANTS, in, 0L, DataInputStream::readLong), in.readLong());
       case 'S' -> new Order.Settle(Wire.group(in), Wire.list(in, DataInputStream::readLong));

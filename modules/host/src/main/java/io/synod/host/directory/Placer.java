@@ -1,5 +1,7 @@
 package io.synod.host.directory;
 
+import io.synod.api.host.GroupPlacement;
+import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +19,8 @@ import java.util.stream.IntStream;
 /**
  * Finds the next moves for a directory. In the order of their priority, it replaces lost copies,
  * empties drained hosts, spreads groups over zones, and evens out copies and leaders. Each move for
- * balance makes the hosts strictly more even, so placement comes to rest. Used once.
+ * balance makes the hosts strictly more even, so placement comes to rest. It chooses hosts only for
+ * groups whose placement is automatic. Used once.
  */
 public final class Placer {
   /** So many groups move at once, for each host that can take copies. */
@@ -27,6 +30,7 @@ public final class Placer {
 
   private final Entries entries;
   private final Absences absences;
+  private final Health health;
   private final Loads loads;
   private final HostChoice choice;
   private final HostChoice lastResort;
@@ -70,6 +74,7 @@ public final class Placer {
   private Placer(Entries entries, Absences absences, Health health, int movesPerHost) {
     this.entries = entries;
     this.absences = absences;
+    this.health = health;
     this.loads = entries.loads().copy();
     this.choice = new HostChoice(entries, loads, absences.well());
     this.lastResort = new HostChoice(entries, loads, absences.usable());
@@ -99,16 +104,39 @@ public final class Placer {
 
   private List<Order.Place> orders() {
     replace(this::isLost);
+    groups.stream().filter(group -> group.layout().placement() == GroupPlacement.EVERY_HOST)
+        .filter(this::mayMove).forEach(this::followHosts);
     replace(this::isShortOfSpace);
     replace((group, copy) -> isDrained(copy.host()));
-    steady(GroupEntry::isGrowing, this::grow);
-    steady(group -> !group.layout().pinned()
+    steady(group -> isAutomatic(group) && group.isGrowing(), this::grow);
+    steady(group -> isAutomatic(group) && !group.layout().pinned()
         && group.layout().hosts().stream().noneMatch(this::catchesUp), this::improve);
     if (orders.isEmpty()) {
       groups.stream().filter(group -> !group.layout().moving() && !group.isMaster())
           .takeWhile(group -> orders.size() < MAX_NEW_LEADERS).forEach(this::lead);
     }
     return List.copyOf(orders.values());
+  }
+
+  private static boolean isAutomatic(GroupEntry group) {
+    return group.layout().placement() == GroupPlacement.AUTOMATIC;
+  }
+
+  /** Also during a move, which may wait for the very host that is drained. */
+  private void followHosts(GroupEntry group) {
+    List<Copy> rest =
+        group.layout().copies().stream().filter(copy -> !isDrained(copy.host())).toList();
+    boolean mayShrink = !rest.isEmpty() && health.mayWork(group.withOnly(rest), this::isUp);
+    List<NodeId> hosts = new ArrayList<>(
+        mayShrink ? rest.stream().map(Copy::host).toList() : group.layout().hosts());
+    for (int i = hosts.size(); i < GroupSpec.MAX_COPIES; i++) {
+      lastResort.beside(hosts, group.shape(), 0).ifPresent(hosts::add);
+    }
+    if (!hosts.equals(group.layout().hosts())) {
+      order(group,
+          Order.Place.at(group, hosts, GroupPlacement.EVERY_HOST, group.layout().pinned()));
+      moves--;
+    }
   }
 
   private boolean isUp(Copy copy) {
@@ -149,7 +177,7 @@ public final class Placer {
       for (int i = 0; i < copies.size() && mayMove(group); i++) {
         if (mustGo.test(group, copies.get(i))) {
           int position = i;
-          placeBeside(others(group, i), group.shape(), i)
+          placeBeside(others(group, i), group.shape(), i).filter(any -> isAutomatic(group))
               .or(() -> emptiedHost(group, position))
               .ifPresent(host -> move(group, position, host));
         }
@@ -216,7 +244,8 @@ public final class Placer {
         .filter(i -> group.shape().roles().get(i).leads() && isUp(layout.copies().get(i))
             && choice.serves(layout.copies().get(i).host()))
         .boxed().min(Comparator.comparingInt(i -> loads.leaders(layout.copies().get(i).host())))
-        .filter(i -> drained || !layout.pinned() && choice.serves(now)
+        .filter(i -> drained || !layout.pinned() && layout.placement() != GroupPlacement.MANUAL
+            && choice.serves(now)
             && loads.leaders(layout.copies().get(i).host()) + 1 < loads.leaders(now))
         .ifPresent(i -> order(group, layout.hosts(), -1, i));
   }
@@ -235,11 +264,14 @@ public final class Placer {
   }
 
   private void order(GroupEntry group, List<NodeId> hosts, int renewed, int leader) {
+    order(group, new Order.Place(group.id(), group.version(), hosts, renewed, leader, false));
+  }
+
+  private void order(GroupEntry group, Order.Place order) {
     if (!group.isMaster()) {
       loads.add(group, -1);
-      loads.add(hosts, leader, 1);
+      loads.add(order.hosts(), order.leader(), 1);
     }
-    orders.put(group.id().name(),
-        new Order.Place(group.id(), group.version(), hosts, renewed, leader, false));
+    orders.put(group.id().name(), order);
   }
 }

@@ -1,8 +1,10 @@
 package io.synod.host.directory;
 
+import io.synod.api.format.Feature;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Makes the entry of a group with another shape. As many copies as possible stay. A copy keeps its
@@ -42,24 +45,48 @@ final class Reshaping {
         .completed(kept, order.shape().first(roles.size()));
     List<Copy> staying = new ArrayList<>(
         best.keySet().stream().filter(i -> fits(best.get(i), i)).map(best::get).toList());
-    if (group.layout().moving() && staying.size() == roles.size()) {
+    boolean keepsAll = entries.has(Feature.GROUP_PLACEMENT);
+    if (!keepsAll && group.layout().moving() && staying.size() == roles.size()) {
       // The group may still make its former target. With a new member, this one can only follow.
       staying.remove(staying.stream().filter(this::isUp).reduce((first, last) -> last).orElseThrow(
           () -> new IllegalArgumentException("no copy is up: start one of " + hosts)));
     }
     Layout layout = group.layout().movingTo(hosts.stream().map(host -> staying.stream()
         .filter(copy -> copy.host().equals(host)).findFirst().orElseGet(() -> newCopy.apply(host)))
-        .toList());
-    long number = entries.next();
-    return group.with(number, order.shape(), layout,
-        Optional.of(new Revision(number, group.founding(), group.usesMaster(), outdated(layout))));
+        .toList(), 0, copy -> keepsAll && group.mayReturn(copy) && fits(copy, 0));
+    return group.revised(entries.next(), order.shape(), layout, outdated(layout));
+  }
+
+  /** A group that grows takes back what is leaving. One that shrinks gives up its worst copies. */
+  private List<Copy> candidates(HostChoice choice) {
+    Layout old = group.layout();
+    List<Copy> all = new ArrayList<>(old.copies());
+    old.spares().filter(copy -> isUp(copy) && choice.serves(copy.host()))
+        .limit(Math.max(0, roles.size() - all.size())).forEach(all::add);
+    Stream<Copy> unfit = order.unfit().stream()
+        .flatMap(host -> old.copies().stream().filter(copy -> copy.host().equals(host)));
+    // In a move, the newest ones are those that may have no data yet.
+    Stream<Copy> newest = old.copies().stream()
+        .filter(any -> old.moving() && entries.has(Feature.GROUP_PLACEMENT))
+        .sorted(Comparator.comparingLong(Copy::number).reversed());
+    Stream.concat(unfit, newest).distinct().filter(this::isReplaceable)
+        .limit(Math.max(0, all.size() - roles.size())).forEach(all::remove);
+    return all;
+  }
+
+  /** A site that the new shape needs keeps its only copy. */
+  private boolean isReplaceable(Copy copy) {
+    List<String> sites = group.shape().sites();
+    String site = sites.isEmpty() ? "" : sites.get(group.layout().copies().indexOf(copy));
+    return sites.isEmpty()
+        || Collections.frequency(sites, site) > Collections.frequency(order.shape().sites(), site);
   }
 
   /** Those whose hosts keep a copy, by position. A host that is down gets no new one. */
   private SortedMap<Integer, Copy> bestCopies() {
-    List<Copy> left = new ArrayList<>(group.layout().copies());
     SortedMap<Integer, Copy> best = new TreeMap<>();
     HostChoice zones = new HostChoice(entries, entries.loads(), order.live());
+    List<Copy> left = candidates(zones);
     for (int i = 0; i < roles.size(); i++) {
       int position = i;
       List<NodeId> chosen = best.values().stream().map(Copy::host).toList();
@@ -81,7 +108,8 @@ final class Reshaping {
   }
 
   private boolean fits(Copy copy, int position) {
-    return group.shape().roles().get(group.layout().copies().indexOf(copy)) == roles.get(position)
+    int before = Math.max(0, group.layout().copies().indexOf(copy)); // a spare has the main role
+    return group.shape().roles().get(before) == roles.get(position)
         && (order.durable() || order.shape().startsLike(group.shape()));
   }
 

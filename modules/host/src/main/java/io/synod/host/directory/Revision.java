@@ -13,8 +13,11 @@ import java.util.function.UnaryOperator;
  * @param founding the shape of era 0, from which each new replica begins
  * @param leavesMaster whether the master may still decide an era because of an earlier shape
  * @param outdated the copies that have still to restart, in this order
+ * @param needsEra whether it has replaced an unsettled target without a new copy. The group may
+ *     then be on target in an era that a leader is about to change to the earlier one
  */
-public record Revision(long number, Shape founding, boolean leavesMaster, List<Outdated> outdated) {
+public record Revision(
+    long number, Shape founding, boolean leavesMaster, List<Outdated> outdated, boolean needsEra) {
   public Revision {
     outdated = List.copyOf(outdated);
   }
@@ -26,15 +29,16 @@ public record Revision(long number, Shape founding, boolean leavesMaster, List<O
   Revision in(Layout layout) {
     return new Revision(number, founding, leavesMaster && layout.moving(), outdated.stream()
         .filter(one -> layout.all().stream().anyMatch(copy -> copy.number() == one.copy()))
-        .toList());
+        .toList(), needsEra && layout.moving());
   }
 
   Revision afterRestart() {
-    return new Revision(number, founding, leavesMaster, outdated.subList(1, outdated.size()));
+    return new Revision(
+        number, founding, leavesMaster, outdated.subList(1, outdated.size()), needsEra);
   }
 
   Revision sharing(UnaryOperator<Shape> shared) {
-    return new Revision(number, shared.apply(founding), leavesMaster, outdated);
+    return new Revision(number, shared.apply(founding), leavesMaster, outdated, needsEra);
   }
 
   void writeTo(DataOutputStream out) throws IOException {
@@ -45,10 +49,11 @@ public record Revision(long number, Shape founding, boolean leavesMaster, List<O
       to.writeLong(one.copy());
       one.shape().writeTo(to);
     }, out);
+    Wire.flag(needsEra, out);
   }
 
   static Revision readFrom(DataInputStream in) throws IOException {
     return new Revision(in.readLong(), Shape.readFrom(in), in.readBoolean(),
-        Wire.list(in, from -> new Outdated(from.readLong(), Shape.readFrom(from))));
+        Wire.list(in, from -> new Outdated(from.readLong(), Shape.readFrom(from))), Wire.flag(in));
   }
 }

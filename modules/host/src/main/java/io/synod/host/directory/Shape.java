@@ -9,6 +9,7 @@ import io.synod.api.model.SitePath;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -49,6 +50,22 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
   public Shape first(int copies) {
     return new Shape(variant, roles.subList(0, copies), passives, mastered, resolved,
         sites.stream().limit(copies).toList());
+  }
+
+  /** Whether all its copies are alike, so that each can come or go by itself. */
+  public boolean isUniform() {
+    return sites.isEmpty() && roles.stream().distinct().count() == 1;
+  }
+
+  /** The same with so many copies. Refuses unless it {@link #isUniform}. */
+  public Shape resized(int copies) {
+    if (!isUniform()) {
+      throw new IllegalArgumentException("the replicas of " + label() + " have different roles or"
+          + " sites, so none can come or go by itself. Change their number with 'synod groups"
+          + " change --copies', and their hosts with 'synod groups move'");
+    }
+    return new Shape(
+        variant, Collections.nCopies(copies, roles.get(0)), passives, mastered, resolved, sites);
   }
 
   public Shape with(ResolvedVariant other) {

@@ -2,6 +2,7 @@ package io.synod.host.directory;
 
 import io.synod.api.format.Feature;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,8 @@ import java.util.TreeMap;
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
  * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
- * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies.
+ * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies and the
+ * placement by applications.
  * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
@@ -36,6 +38,7 @@ public final class Wire {
   static final int GROWTH = 4;
   static final int UNLOADING = 5;
   static final int SITES = 6;
+  static final int PLACEMENT = 6;
   /** The latest format. */
   static final int FORMAT = SITES;
 
@@ -99,6 +102,34 @@ public final class Wire {
 
   static <T> T added(int since, DataInputStream in, T absent, Reader<T> reader) throws IOException {
     return ((In) in).format >= since ? reader.read(in) : absent;
+  }
+
+  /** A flag of format 6. */
+  static void flag(boolean value, DataOutputStream out) throws IOException {
+    added(PLACEMENT, value, false, (same, to) -> to.writeBoolean(same), out);
+  }
+
+  static boolean flag(DataInputStream in) throws IOException {
+    return added(PLACEMENT, in, false, DataInputStream::readBoolean);
+  }
+
+  /** A list of format 6. */
+  static <T> void addedList(List<T> values, Writer<T> writer, DataOutputStream out)
+      throws IOException {
+    added(PLACEMENT, values, List.<T>of(), (all, to) -> list(all, writer, to), out);
+  }
+
+  static <T> List<T> addedList(DataInputStream in, Reader<T> reader) throws IOException {
+    return added(PLACEMENT, in, List.of(), from -> list(from, reader));
+  }
+
+  static void placement(GroupPlacement kind, DataOutputStream out) throws IOException {
+    added(PLACEMENT, kind, GroupPlacement.AUTOMATIC, Wire::constant, out);
+  }
+
+  static GroupPlacement placement(DataInputStream in) throws IOException {
+    return added(
+        PLACEMENT, in, GroupPlacement.AUTOMATIC, from -> constant(from, GroupPlacement.class));
   }
 
   /** An optional field of format 3. */

@@ -4,6 +4,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Wire;
+import io.synod.peers.fitness.MemberFacts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -56,6 +57,15 @@ public record Condition(Health health, Extent extent, List<Long> unfit, List<Nod
 
   public boolean isFit(Copy copy) {
     return extent == Extent.LISTED && Collections.binarySearch(unfit, copy.number()) < 0;
+  }
+
+  /** The disk of each of its replicas. */
+  public MemberFacts.Disk disk() {
+    return switch (extent) {
+      case SLOW -> MemberFacts.Disk.HANGING;
+      case FULL -> MemberFacts.Disk.FULL;
+      default -> MemberFacts.Disk.GOOD;
+    };
   }
 
   /** Whether the host should take no replicas, and give up its leaders. */

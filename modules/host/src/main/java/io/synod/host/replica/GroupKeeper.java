@@ -15,9 +15,11 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.Revision;
 import io.synod.node.NodeCore;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
+import io.synod.reconfig.change.ChangeRequest;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.Suspension;
 import java.util.List;
@@ -34,7 +36,8 @@ import java.util.function.UnaryOperator;
  * <p>The entry may be old. So the keeper notes the last era, lets the master confirm the target,
  * and changes only that era. A target that replaces an unsettled one has a copy that the noted era
  * lacks, so the group can settle on it only in a later era. Hence no change names a copy that is
- * already retired.
+ * already retired. If the new target lacks such a copy, {@link Revision#needsEra} says so, and the
+ * keeper makes a later era with the same members.
  */
 final class GroupKeeper {
   /** The master hears of a complete era a moment after the group. */
@@ -59,6 +62,8 @@ final class GroupKeeper {
   /** What was decided when the members were first seen to be those of this era. */
   private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
   private OptionalLong withoutVoteSince = OptionalLong.empty();
+  /** The last revision for which this replica has made such an era. */
+  private long fenced;
   private long refusals;
   private String lastRefusal = "";
 
@@ -107,9 +112,31 @@ final class GroupKeeper {
     } else if (emptied.isPresent()) {
       change(configurations.current(), entry,
           new Change.Replace(emptied.get().id(), Seat.of(emptied.get()))::applyTo);
+    } else if (entry.revision().filter(its -> its.needsEra() && its.number() != fenced)
+        .isPresent()) {
+      fence(entry.revisionNumber());
     } else if (entry.layout().moving()) {
       settleIfCopied();
     }
+  }
+
+  /** After that era, no change towards an earlier target can succeed. */
+  private void fence(long revision) {
+    waiting = true;
+    core.members().coordinator().change(configurations.current(), lastEra(), new ChangeRequest() {
+      @Override
+      public boolean needsEra() {
+        return true;
+      }
+
+      @Override
+      public void done(ChangeOutcome outcome) {
+        if (outcome instanceof ChangeOutcome.Active && broadcast.leading()) {
+          fenced = revision;
+        }
+        GroupKeeper.this.done(fenced == revision ? 0 : Durations.RESEND_MAX);
+      }
+    });
   }
 
   /**

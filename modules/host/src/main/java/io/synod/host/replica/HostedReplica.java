@@ -394,6 +394,11 @@ public final class HostedReplica implements MessageHandler {
         .filter(any -> mayStop);
   }
 
+  /** The node goes on without its state machine. {@code then} runs after the last call of that. */
+  public void closeMachine(Runnable then) {
+    core.replication().calls().close(then);
+  }
+
   /** As {@link NodeCore#beforeDeletion}. */
   public void beforeDeletion(
       Consumer<Optional<byte[]>> then, Consumer<String> failed, Consumer<String> late) {
@@ -435,11 +440,7 @@ public final class HostedReplica implements MessageHandler {
     public MemberFacts.Disk diskOf(NodeId member) {
       Liveness hosts = host.liveness();
       return Optional.of(member).filter(any -> !hosts.conditions().isEmpty()).flatMap(Copy::named)
-          .map(copy -> switch (hosts.conditionOf(copy.host()).extent()) {
-            case SLOW -> MemberFacts.Disk.HANGING;
-            case FULL -> MemberFacts.Disk.FULL;
-            default -> MemberFacts.Disk.GOOD;
-          }).orElse(MemberFacts.Disk.GOOD);
+          .map(copy -> hosts.conditionOf(copy.host()).disk()).orElse(MemberFacts.Disk.GOOD);
     }
 
     @Override

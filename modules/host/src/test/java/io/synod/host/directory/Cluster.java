@@ -94,7 +94,7 @@ final class Cluster {
         directory.run(order);
         List<Long> after = group(order.group().name()).layout().numbers();
         after.stream().filter(number -> !before.contains(number)).forEach(made::add);
-        directory.run(new Order.Settle(order.group(), after));
+        directory.run(new Order.Settle(order.group(), group(order.group().name()).target()));
       }
     }
     throw new AssertionError("placement does not come to rest");

@@ -68,6 +68,9 @@ final class Backlog {
   /** The same for a state machine that has not applied what this node has. */
   Optional<String> machineBehind(Optional<NodeId> leader) {
     MachineCalls calls = replica.machine().calls();
+    if (calls.isHeld()) {
+      return Optional.of(calls.describeLag() + ". The node still votes");
+    }
     boolean lacksLog = !replica.waitsForSkip() && replica.applied().before(broadcast.decided())
         && best(leader).map(now -> reports.ago(LAG_NANOS).orElse(now))
             .filter(due -> replica.applied().before(due.progress().decided())).isPresent();

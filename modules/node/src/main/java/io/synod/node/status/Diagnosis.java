@@ -87,7 +87,9 @@ public final class Diagnosis {
     lastWarnings = warnings(known);
     lastProblem = find(known);
     checks++;
-    log.update(lastProblem, lastWarnings);
+    // While the state machine is held on purpose, what follows from that is no news.
+    log.update(replica.machine().calls().isHeld()
+        ? lastProblem.filter(found -> found.kind() != Kind.BEHIND) : lastProblem, lastWarnings);
   }
 
   /**

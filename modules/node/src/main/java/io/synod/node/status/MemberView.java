@@ -144,7 +144,7 @@ public final class MemberView implements MemberFacts.Source {
         .filter(report -> report.active().compareTo(configurations.active()) >= 0).isPresent();
     return new MemberFacts(member.map(Member::role).orElse(Role.LEARNER), answers, lacksVote,
         disks.factOf(id), log, knowsEra, !isSelf && detector.keepsFailing(id),
-        checks.isOutvoted(id), machine);
+        checks.isOutvoted(id), machine, false);
   }
 
   /** Whether this node is an acceptor or a proposer whose store may neither vote nor lead. */

@@ -42,6 +42,11 @@ public final class Fitness {
     return first(Unfit.Duty.SERVE, member);
   }
 
+  /** Why it should go before the others, if its group is to have fewer replicas. */
+  public static Optional<Unfit> toKeep(MemberFacts member) {
+    return first(Unfit.Duty.KEEP, member);
+  }
+
   private static Optional<Unfit> first(Unfit.Duty duty, MemberFacts member) {
     for (Unfit reason : REASONS) {
       if (reason.bars(duty, member)) {

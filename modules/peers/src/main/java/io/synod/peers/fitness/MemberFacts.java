@@ -13,10 +13,11 @@ import io.synod.api.model.Role;
  * @param knowsEra whether it has the active era on disk
  * @param keepsFailing whether it is in a crash loop, or its link comes and goes
  * @param outvoted whether a majority of the replicas has another state
+ * @param draining whether its host is to be emptied
  */
 public record MemberFacts(
     Role role, boolean answers, boolean lacksVote, Disk disk, Log log, boolean knowsEra,
-    boolean keepsFailing, boolean outvoted, Machine machine) {
+    boolean keepsFailing, boolean outvoted, Machine machine, boolean draining) {
   /** A disk that has been slow for seconds hangs. */
   public enum Disk { GOOD, SLOW, HANGING, FULL }
 
@@ -54,6 +55,6 @@ public record MemberFacts(
   /** The facts after a change that gives this role to the store that it has now. */
   public MemberFacts given(Role other) {
     return new MemberFacts(
-        other, answers, false, disk, log, knowsEra, keepsFailing, outvoted, machine);
+        other, answers, false, disk, log, knowsEra, keepsFailing, outvoted, machine, draining);
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.peers.fitness;
 
+import static io.synod.peers.fitness.Unfit.Duty.KEEP;
 import static io.synod.peers.fitness.Unfit.Duty.LEAD;
 import static io.synod.peers.fitness.Unfit.Duty.QUORUM;
 import static io.synod.peers.fitness.Unfit.Duty.SERVE;
@@ -20,26 +21,27 @@ import java.util.stream.Collectors;
  */
 @SuppressWarnings("ImmutableEnumChecker") // pure functions, and immutable lists
 public enum Unfit {
-  SILENT("does not answer", m -> !m.answers(), QUORUM, VOTE, LEAD, SERVE),
+  SILENT("does not answer", m -> !m.answers(), QUORUM, VOTE, LEAD, SERVE, KEEP),
   NO_VOTE("has no vote", MemberFacts::lacksVote, QUORUM, VOTE, LEAD),
   LEFT_BEHIND("lacks values that the passive acceptors have deleted",
       m -> m.log() == Log.LEFT_BEHIND, QUORUM, VOTE, LEAD, SERVE),
-  FULL_DISK("has a full disk", m -> m.disk() == Disk.FULL, QUORUM, VOTE, LEAD, SERVE),
+  FULL_DISK("has a full disk", m -> m.disk() == Disk.FULL, QUORUM, VOTE, LEAD, SERVE, KEEP),
   HANGING_DISK("has a disk that has been slow for seconds", m -> m.disk() == Disk.HANGING,
-      QUORUM, VOTE, LEAD, SERVE),
+      QUORUM, VOTE, LEAD, SERVE, KEEP),
   MACHINE_BEHIND("has a state machine that is behind its log", m -> m.machine() == Machine.BEHIND,
       SERVE),
-  KEEPS_FAILING("fails again and again", MemberFacts::keepsFailing, VOTE, LEAD),
+  KEEPS_FAILING("fails again and again", MemberFacts::keepsFailing, VOTE, LEAD, KEEP),
+  DRAINING("is at a host that is drained", MemberFacts::draining, KEEP),
   SLOW_DISK("has a slow disk", m -> m.disk() == Disk.SLOW, VOTE, LEAD),
   BEHIND("has not caught up", m -> m.role().learns() && (m.log() == Log.BEHIND || !m.knowsEra()),
-      VOTE, LEAD, SERVE),
+      VOTE, LEAD, SERVE, KEEP),
   OUTVOTED("has another state than a majority", MemberFacts::outvoted, LEAD),
   MACHINE_LAGS("has a state machine that lags",
       m -> m.machine() == Machine.BUSY || m.machine() == Machine.BEHIND, LEAD),
   MACHINE_UNKNOWN("has not said how far its state machine is", m -> m.machine() == Machine.UNKNOWN,
       SERVE);
 
-  enum Duty { QUORUM, VOTE, LEAD, SERVE }
+  enum Duty { QUORUM, VOTE, LEAD, SERVE, KEEP }
 
   private final String text;
   private final Predicate<MemberFacts> applies;

@@ -10,12 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class FitnessTest {
   private static MemberFacts member(Role role, MemberFacts.Disk disk, MemberFacts.Log log) {
-    return new MemberFacts(role, true, false, disk, log, true, false, false, Machine.KEEPS_UP);
+    return new MemberFacts(role, true, false, disk, log, true, false, false, Machine.KEEPS_UP,
+        false);
   }
 
   private static MemberFacts withMachine(Machine machine) {
     return new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
-        MemberFacts.Log.CAUGHT_UP, true, false, false, machine);
+        MemberFacts.Log.CAUGHT_UP, true, false, false, machine, false);
   }
 
   @Test
@@ -46,7 +47,7 @@ class FitnessTest {
   @Test
   void anOutvotedReplicaVotesButDoesNotLead() {
     MemberFacts outvoted = new MemberFacts(Role.ACCEPTOR, true, false, MemberFacts.Disk.GOOD,
-        MemberFacts.Log.CAUGHT_UP, true, false, true, Machine.KEEPS_UP);
+        MemberFacts.Log.CAUGHT_UP, true, false, true, Machine.KEEPS_UP, false);
 
     assertThat(Fitness.toVote(outvoted)).isEmpty();
     assertThat(Fitness.toLead(outvoted)).contains(Unfit.OUTVOTED);

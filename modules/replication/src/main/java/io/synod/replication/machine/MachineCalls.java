@@ -39,6 +39,7 @@ public final class MachineCalls {
   private final BacklogAge age = new BacklogAge();
   private final MachineRunner.Work work = new Work();
   private Stage stage = Stopped.IDLE;
+  private Access access = Access.OPEN;
   private boolean isStarting;
   private boolean isWatching;
   private boolean isLogStarved;
@@ -56,8 +57,11 @@ public final class MachineCalls {
 
   private sealed interface Stage {}
 
-  /** No slice runs. One is requested from the runner unless both queues are empty. */
-  private enum Stopped implements Stage { IDLE, REQUESTED }
+  /** No slice runs. Unless both queues are empty, one is requested or held back. */
+  private enum Stopped implements Stage { IDLE, REQUESTED, HELD }
+
+  /** Whether the state machine may be called. Otherwise the node goes on as with a slow one. */
+  private enum Access { NOT_YET, OPEN, CLOSED }
 
   private record Running(Slice slice, long sinceNanos) implements Stage {}
 
@@ -115,8 +119,35 @@ public final class MachineCalls {
     return stage == Stopped.IDLE;
   }
 
+  /** Makes no call before {@link #open}. Call it before the first turn ends. */
+  public void postpone() {
+    access = Access.NOT_YET;
+  }
+
+  public void open() {
+    if (access == Access.NOT_YET) {
+      access = Access.OPEN;
+      stage = stage == Stopped.HELD ? Stopped.IDLE : stage;
+      start();
+    }
+  }
+
+  /** Makes no further call. {@code then} runs when the last one has returned. */
+  public void close(Runnable then) {
+    access = Access.CLOSED;
+    betweenSlices(then);
+  }
+
+  /** Whether the state machine gets no calls on purpose. */
+  public boolean isHeld() {
+    return access != Access.OPEN;
+  }
+
   /** Blocks the loop for one slice. */
   public void await() {
+    if (stage == Stopped.HELD) {
+      throw new IllegalStateException("the broadcast cannot go on while " + describeLag());
+    }
     runner.await();
   }
 
@@ -138,8 +169,10 @@ public final class MachineCalls {
     isStarting = true;
     try {
       while (isIdle() && isAnyQueued()) {
-        stage = Stopped.REQUESTED;
-        runner.start(work);
+        stage = isHeld() ? Stopped.HELD : Stopped.REQUESTED;
+        if (stage == Stopped.REQUESTED) {
+          runner.start(work);
+        }
       }
     } finally {
       isStarting = false;
@@ -203,6 +236,9 @@ public final class MachineCalls {
     long now = clock.nanos();
     long oldest = Math.max(
         age.nanos(now), stage instanceof Running present ? now - present.sinceNanos() : 0);
+    if (isHeld()) { // so that a leader hands over without waiting for a backlog
+      oldest = Math.max(oldest, MachineReports.LAG_NANOS);
+    }
     return queries.isEmpty() ? oldest : Math.max(oldest, now - queries.peek().queuedNanos);
   }
 
@@ -213,8 +249,12 @@ public final class MachineCalls {
 
   /** Says that the state machine is the cause of a delay. */
   public String describeLag() {
-    return "the state machine of this node is " + Duration.ofNanos(lagNanos()).toMillis()
-        + " ms behind" + running().map(name -> ", and is in " + name).orElse("");
+    return "the state machine of this node " + switch (access) {
+      case NOT_YET -> "waits until the application lets it start";
+      case CLOSED -> "is closed, because a new replica at this host replaces it";
+      case OPEN -> "is " + Duration.ofNanos(lagNanos()).toMillis() + " ms behind"
+          + running().map(name -> ", and is in " + name).orElse("");
+    };
   }
 
   private final class Work implements MachineRunner.Work {
@@ -242,7 +282,7 @@ public final class MachineCalls {
     }
 
     private void take(ArrayDeque<Call> queue) {
-      for (int left = Math.min(queue.size(), SLICE_CALLS); left > 0; left--) {
+      for (int left = Math.min(queue.size(), isHeld() ? 0 : SLICE_CALLS); left > 0; left--) {
         Call call = queue.remove();
         if (call.begin()) {
           taken.add(call);

@@ -169,6 +169,7 @@ public final class DivergenceChecks implements ReplicaComparison {
         results.filter(any -> Feature.RESULT_COMPARISON.isIn(machine.state().format()))
             .map(comparison -> peer -> comparison.audit(peer, detector)),
         Optional.of(verifier).filter(any -> !newcomers.isEmpty() && schedule.isOn()
+            && !machine.calls().isHeld()
             && verifier.isPossible() && (own.areOffered() || own.mayBeOffered())));
     audit = Optional.of(round);
     return new Round() {

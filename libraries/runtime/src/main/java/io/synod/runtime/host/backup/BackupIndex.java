@@ -3,6 +3,7 @@ package io.synod.runtime.host.backup;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
+import io.synod.host.directory.PlacementWish;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
 import java.nio.ByteBuffer;
@@ -27,11 +28,16 @@ public record BackupIndex(
   private static final int HEAD = Long.BYTES + 2 * Integer.BYTES;
 
   /** {@code checksum} is that of its file. */
-  public record Group(String name, Shape shape, int checksum) {
+  public record Group(String name, Shape shape, int checksum, PlacementWish wish) {
     static final String SUFFIX = ".gz";
 
     public Group {
       GroupId.checkedName(name); // it must not lead out of the directory
+    }
+
+    /** For a group that the master places. */
+    public Group(String name, Shape shape, int checksum) {
+      this(name, shape, checksum, PlacementWish.NONE);
     }
 
     Path fileIn(Path directory) {
@@ -46,6 +52,7 @@ public record BackupIndex(
         to.writeUTF(group.name());
         group.shape().writeTo(to);
         to.writeInt(group.checksum());
+        group.wish().writeTo(to);
       }, out);
       Wire.list(warnings, (text, to) -> to.writeUTF(text), out);
     });
@@ -68,7 +75,8 @@ public record BackupIndex(
     }
     try {
       return Wire.decode(body, in -> new BackupIndex(Wire.texts(in),
-          Wire.list(in, from -> new Group(from.readUTF(), Shape.readFrom(from), from.readInt())),
+          Wire.list(in, from -> new Group(from.readUTF(), Shape.readFrom(from), from.readInt(),
+              PlacementWish.readFrom(from))),
           Wire.list(in, from -> from.readUTF())));
     } catch (IllegalArgumentException e) {
       throw damaged(e.getMessage(), e);

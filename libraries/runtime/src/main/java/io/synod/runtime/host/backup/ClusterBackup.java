@@ -114,7 +114,8 @@ public final class ClusterBackup {
     try {
       BackupFile.write(file, out -> cluster.save(group.name(), cut.placeOf(group.name()), out));
       saved.put(group.name(),
-          new BackupIndex.Group(group.name(), group.shape(), BackupFile.check(path).checksum()));
+          new BackupIndex.Group(
+              group.name(), group.shape(), BackupFile.check(path).checksum(), group.wish()));
     } catch (IOException e) {
       Files.deleteIfExists(path);
       throw e;

@@ -1,6 +1,7 @@
 package io.synod.runtime.host.backup;
 
 import io.synod.api.host.GroupSpec;
+import io.synod.host.directory.PlacementWish;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
 import java.io.ByteArrayInputStream;
@@ -17,9 +18,10 @@ import java.util.Optional;
  * @param shape that of the saved group, if the backup has an index
  * @param variant replaces that of the shape
  * @param copies replaces the number of the shape, unless it is 0
+ * @param wish of the saved group
  */
-public record Restoration(
-    String name, int backup, Optional<Shape> shape, Optional<String> variant, int copies) {
+public record Restoration(String name, int backup, Optional<Shape> shape, Optional<String> variant,
+    int copies, PlacementWish wish) {
   private static final int MAX_BYTES = 1 << 20;
 
   /** Refuses wrong values with an IllegalArgumentException. */
@@ -27,10 +29,16 @@ public record Restoration(
     GroupSpec.named(name).copies(copies);
   }
 
+  /** For a group that the master places. */
+  public Restoration(
+      String name, int backup, Optional<Shape> shape, Optional<String> variant, int copies) {
+    this(name, backup, shape, variant, copies, PlacementWish.NONE);
+  }
+
   /** The same with that variant and number of copies, as far as they are given. */
   public Restoration with(Optional<String> otherVariant, int otherCopies) {
     return new Restoration(name, backup, shape, otherVariant.or(() -> variant),
-        otherCopies > 0 ? otherCopies : copies);
+        otherCopies > 0 ? otherCopies : copies, wish);
   }
 
   /** This request, and then the backup of the group. */
@@ -41,6 +49,7 @@ public record Restoration(
       Wire.list(shape.stream().toList(), Shape::writeTo, out);
       out.writeUTF(variant.orElse(""));
       out.writeInt(copies);
+      wish.writeTo(out);
     });
     ByteBuffer head = ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length);
     return new SequenceInputStream(new ByteArrayInputStream(head.put(bytes).array()), content);
@@ -55,6 +64,7 @@ public record Restoration(
     }
     return Wire.decode(stream.readNBytes(length), in -> new Restoration(
         in.readUTF(), in.readInt(), Wire.list(in, Shape::readFrom).stream().findFirst(),
-        Optional.of(in.readUTF()).filter(text -> !text.isEmpty()), in.readInt()));
+        Optional.of(in.readUTF()).filter(text -> !text.isEmpty()), in.readInt(),
+        PlacementWish.readFrom(in)));
   }
 }

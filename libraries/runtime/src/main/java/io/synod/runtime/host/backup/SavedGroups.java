@@ -2,6 +2,7 @@ package io.synod.runtime.host.backup;
 
 import io.synod.api.storage.StorageException;
 import io.synod.files.Disk;
+import io.synod.host.directory.PlacementWish;
 import io.synod.host.directory.Shape;
 import io.synod.node.variant.VariantText;
 import java.io.IOException;
@@ -24,7 +25,12 @@ import java.util.function.Consumer;
 public record SavedGroups(int id, SortedMap<String, Saved> groups, List<String> warnings) {
 
   /** Only an index knows the shape. */
-  public record Saved(BackupFile file, Optional<Shape> shape) {}
+  public record Saved(BackupFile file, Optional<Shape> shape, PlacementWish wish) {
+    /** For a group that the master places. */
+    public Saved(BackupFile file, Optional<Shape> shape) {
+      this(file, shape, PlacementWish.NONE);
+    }
+  }
 
   public static SavedGroups of(SortedMap<String, Saved> groups, List<String> warnings) {
     ByteBuffer sums = ByteBuffer.allocate(groups.size() * Integer.BYTES);
@@ -51,7 +57,7 @@ public record SavedGroups(int id, SortedMap<String, Saved> groups, List<String> 
         throw new StorageException(file.path() + " is from another backup than the index. Put the"
             + " right file back, or move the index away to restore the files as they are");
       }
-      groups.put(group.name(), new Saved(file, Optional.of(group.shape())));
+      groups.put(group.name(), new Saved(file, Optional.of(group.shape()), group.wish()));
     }
     return of(groups, index.warnings());
   }
@@ -90,7 +96,7 @@ public record SavedGroups(int id, SortedMap<String, Saved> groups, List<String> 
   public Restoration like(Saved saved, String name) {
     return new Restoration(name, id, saved.shape(), Optional.of(saved.file().header().variant())
         .filter(variant -> saved.shape().isEmpty() && !variant.isEmpty()
-            && !VariantText.mayHavePath(variant)), 0);
+            && !VariantText.mayHavePath(variant)), 0, saved.wish());
   }
 
   /** Restores that group as it was saved. */

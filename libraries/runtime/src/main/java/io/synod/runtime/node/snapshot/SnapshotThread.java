@@ -144,11 +144,7 @@ public final class SnapshotThread implements SnapshotWorkers {
    * @return false if the store is still busy after the time limit, so that it must not be closed
    */
   public boolean close(Consumer<Runnable> machine) {
-    reclaimer.ifPresent(Reclaimer::close);
-    hashes.close();
-    if (writing != null) {
-      writing.abandon();
-    }
+    endViews();
     stored.discardUnfinished();
     thread.shutdown();
     place.endChecks();
@@ -159,6 +155,20 @@ public final class SnapshotThread implements SnapshotWorkers {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
+    }
+  }
+
+  /** As {@link #close}, but only for the state machine. Peers can still copy the snapshots. */
+  public void closeMachine(Consumer<Runnable> machine) {
+    endViews();
+    machine.accept(this::closeMachine);
+  }
+
+  private void endViews() {
+    reclaimer.ifPresent(Reclaimer::close);
+    hashes.close();
+    if (writing != null) {
+      writing.abandon();
     }
   }
 

@@ -158,7 +158,7 @@ class GroupRecoveryTest {
   }
 
   @Test
-  void aHostWithTwoCopiesGivesRequestsToTheOneThatIsNoAuxiliary() {
+  void aHostWithTwoCopiesOffersNoReplicaWhoseStateMachineIsClosed() {
     ScriptedHosts hosts = new ScriptedHosts("cheap-paxos", Alteration.NONE);
     hosts.create();
     RunningReplica main = hosts.replica(0);
@@ -167,7 +167,7 @@ class GroupRecoveryTest {
     hosts.move(hosts.host(0), hosts.spare());
     hosts.move(hosts.host(2), hosts.host(0));
     assertThat(hosts.host(0).running().orElseThrow().replicas()).hasSize(2);
-    assertThat(hosts.offeredBy(hosts.host(0))).containsSame(main);
+    assertThat(hosts.offeredBy(hosts.host(0))).isPresent().get().isNotSameAs(main);
     hosts.host(1).start();
     assertThat(hosts.finish()).isEmpty();
   }
