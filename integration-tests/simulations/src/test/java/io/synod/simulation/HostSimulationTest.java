@@ -2,6 +2,7 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.mutation.HostMutants;
@@ -132,6 +133,16 @@ class HostSimulationTest {
     LongStream.rangeClosed(1, 3)
         .forEach(seed -> assertThat(hosts(Alteration.NONE).seed(seed).run().violations())
             .as("seed %s", seed).isEmpty());
+  }
+
+  @Test
+  void allPropertiesHoldWhileTheApplicationPlacesGroups() {
+    SimulationReport report = HostSimulations.of(
+        new HostOptions(4, 2, VARIANTS.subList(0, 2), Alteration.NONE, Optional.empty())
+            .withPlacements(List.of(GroupPlacement.EVERY_HOST, GroupPlacement.MANUAL)))
+        .faults(Set.of(FaultKind.CRASH, FaultKind.PARTITION)).seed(1).run();
+    assertThat(report.violations()).isEmpty();
+    assertThat(report.features()).contains("every-host", "manual-placement");
   }
 
   @Test

@@ -6,12 +6,16 @@ import static io.synod.tools.mix.Feature.CHEAP_PAXOS;
 import static io.synod.tools.mix.Feature.CRASH_STOP;
 import static io.synod.tools.mix.Feature.DISKLESS;
 import static io.synod.tools.mix.Feature.DISK_PAXOS;
+import static io.synod.tools.mix.Feature.EVERY_HOST;
 import static io.synod.tools.mix.Feature.EXPLICIT;
 import static io.synod.tools.mix.Feature.FINALIZING;
 import static io.synod.tools.mix.Feature.FIXED;
+import static io.synod.tools.mix.Feature.FLEXIBLE;
 import static io.synod.tools.mix.Feature.GOALS;
+import static io.synod.tools.mix.Feature.GRID;
 import static io.synod.tools.mix.Feature.HOSTS;
 import static io.synod.tools.mix.Feature.LEASE;
+import static io.synod.tools.mix.Feature.MANUAL_PLACEMENT;
 import static io.synod.tools.mix.Feature.SHARED_STORAGE;
 import static io.synod.tools.mix.Feature.SITES;
 import static io.synod.tools.mix.Feature.SITE_RULE;
@@ -80,6 +84,13 @@ final class Conflicts {
                 "they name members, and the placement service names the replicas of a group"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(CRASH_STOP, DISKLESS),
                 "a limit of the simulator: its hosts keep all votes on disk"),
+            new Conflict(EnumSet.of(EVERY_HOST, MANUAL_PLACEMENT), EnumSet.of(ABD, GOALS, WEIGHTED,
+                EXPLICIT, FIXED, CRASH_STOP, DISKLESS, SIZE_1, SIZE_2), "they need hosts"),
+            new Conflict(EnumSet.of(EVERY_HOST, MANUAL_PLACEMENT),
+                EnumSet.of(CHEAP_PAXOS, SITES, SITE_RULE, FINALIZING),
+                "they need replicas that are alike, and the level that is finalized"),
+            new Conflict(EnumSet.of(EVERY_HOST), EnumSet.of(FLEXIBLE, GRID, WITNESS),
+                "their quorums do not fit each number of hosts"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(SIZE_1, SIZE_2),
                 "a limit of the simulator: it needs three hosts"))).toList();
   }

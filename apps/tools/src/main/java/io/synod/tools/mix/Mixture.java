@@ -1,5 +1,6 @@
 package io.synod.tools.mix;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
@@ -64,6 +65,9 @@ public final class Mixture {
     EnumSet.range(Feature.SMALL_LIMITS, Feature.STRANGERS)
         .forEach(feature -> draw(feature, random.chance(0.8)));
     draw(Feature.CHAIN, stream("chain").chance(0.4));
+    boolean places = has(Feature.HOSTS) && stream("placement").chance(0.6);
+    EnumSet.of(Feature.EVERY_HOST, Feature.MANUAL_PLACEMENT)
+        .forEach(kind -> draw(kind, places && stream(kind.label()).chance(0.8)));
     draw(Feature.FINALIZING, stream("finalizing").chance(0.4));
     draw(Feature.GOALS, has(Feature.MEMBER_CHANGES) && stream("goals").nextBoolean());
     draw(Feature.SWAPS, stream("swaps").chance(0.3));
@@ -73,6 +77,12 @@ public final class Mixture {
         && features.removeAll(Dimension.QUORUMS.features())) {
       features.add(Feature.SITE_RULE);
     }
+  }
+
+  private List<GroupPlacement> placements() {
+    return stream("placements").shuffled(List.of(
+        has(Feature.EVERY_HOST) ? GroupPlacement.EVERY_HOST : GroupPlacement.AUTOMATIC,
+        has(Feature.MANUAL_PLACEMENT) ? GroupPlacement.MANUAL : GroupPlacement.AUTOMATIC));
   }
 
   /** Whether it tries the whole ranges of the timing keys, without faults. */
@@ -119,7 +129,8 @@ public final class Mixture {
     boolean changes = has(Feature.MEMBER_CHANGES);
     Simulation run = has(Feature.HOSTS)
         ? HostSimulations.of(new HostOptions(
-            size(), GROUPS, List.of(variant), Alteration.NONE, log, traced)).seconds(8)
+            size(), GROUPS, List.of(variant), Alteration.NONE, log, traced, placements()))
+            .seconds(8)
         : Simulation.of(variant).reconfigure(changes).seconds(changes ? 7 : 4)
             .load(2, has(Feature.TYPED) ? 150 : 60);
     run = SimulatedProgram.withGoals(run, has(Feature.GOALS));
@@ -197,7 +208,8 @@ public final class Mixture {
           .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
       case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN,
-          FINALIZING, GOALS, SWAPS -> report.features().contains(feature.label());
+          FINALIZING, GOALS, SWAPS, EVERY_HOST, MANUAL_PLACEMENT ->
+          report.features().contains(feature.label());
       default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
     });
     if (run.scenario().nodes() != size()) {

@@ -1,11 +1,13 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.GroupPlan;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
 import io.synod.host.Administration;
+import io.synod.host.GroupJudge;
 import io.synod.host.Request;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
@@ -72,6 +74,9 @@ final class HostOperator {
     world.simulator.after(random.nextLong(JOINS), world.hosts.get(world.options.hosts())::start);
     createAll();
     changeLater();
+    if (world.options.placements().contains(GroupPlacement.MANUAL)) {
+      addOrRemoveLater();
+    }
     if (world.run.changesVariant()) {
       reshapeLater(world.simulator.stream("shapes of groups"));
     }
@@ -171,12 +176,48 @@ final class HostOperator {
     ask(new HostChange.Move(group.id().name(), from, to));
   }
 
+  private void addOrRemoveLater() {
+    world.simulator.after(random.exponential(BETWEEN_CHANGES / 2), () -> {
+      if (!finished) {
+        random.shuffled(world.master.entries().groups()).stream()
+            .filter(group -> group.layout().placement() == GroupPlacement.MANUAL).findFirst()
+            .ifPresent(this::addOrRemove);
+        addOrRemoveLater();
+      }
+    });
+  }
+
+  /** Keeps the replicas that the variant needs to survive the faults. */
+  private void addOrRemove(GroupEntry group) {
+    NodeId host = any(world.hosts).name();
+    List<NodeId> now = group.layout().hosts();
+    ask(now.contains(host) && now.size() >= group.founding().roles().size()
+        ? new HostChange.RemoveReplica(group.id().name(), host)
+        : new HostChange.AddReplica(group.id().name(), host));
+  }
+
   private void create(int group) {
     List<Variant> variants = world.options.variants();
     Shape shape = GroupVariants.shape(variants.get((firstVariant + group) % variants.size()));
+    GroupPlacement placement =
+        world.options.placements().get(group % world.options.placements().size());
+    if (placement == GroupPlacement.MANUAL
+        || placement == GroupPlacement.EVERY_HOST && fitsAnySize(shape)) {
+      create(GroupSpec.named(name(group)).variant(shape.variant()).placement(placement), shape);
+      return;
+    }
     // Some begin as the groups of an earlier release do, with only the name of their variant.
     create(GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()),
         world.run.changesVariant() && group % 2 == 1 ? shape.unresolved() : shape);
+  }
+
+  private boolean fitsAnySize(Shape shape) {
+    try {
+      new GroupJudge(world.shapes::rulesOf).requireAnySize(shape);
+      return true;
+    } catch (IllegalArgumentException refusal) {
+      return false;
+    }
   }
 
   void create(GroupSpec spec, Shape shape) {

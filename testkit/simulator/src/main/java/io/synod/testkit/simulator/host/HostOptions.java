@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.host.directory.GroupEntry;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.Variant;
@@ -19,10 +20,11 @@ import java.util.stream.IntStream;
  * @param alteration of each replica, and as a {@link HostAlteration} of each host
  * @param log gets a line for each fault, each request of the operator, and what hosts log
  * @param traced the group that a trace shows; by default the one that fails, or else the first
+ * @param placements the groups take them in turn, if their variant allows it
  */
 public record HostOptions(
     int hosts, int groups, List<Variant> variants, Alteration alteration,
-    Optional<Consumer<String>> log, Optional<String> traced) {
+    Optional<Consumer<String>> log, Optional<String> traced, List<GroupPlacement> placements) {
   /** The variants of the groups, unless others are given. */
   public static final String USUAL_VARIANTS = "multi-paxos,vertical-paxos,cheap-paxos,paxos";
 
@@ -34,6 +36,7 @@ public record HostOptions(
   /** Refuses what cannot be simulated with an IllegalArgumentException. */
   public HostOptions {
     variants = List.copyOf(variants);
+    placements = List.copyOf(placements);
     if (hosts < LEAST_HOSTS || hosts > MAX_HOSTS || groups < 1 || groups > MAX_GROUPS) {
       throw new IllegalArgumentException("a simulation has " + LEAST_HOSTS + " to " + MAX_HOSTS
           + " hosts and 1 to " + MAX_GROUPS + " groups, not " + hosts + " and " + groups);
@@ -54,6 +57,12 @@ public record HostOptions(
     }
   }
 
+  /** The placement service places all groups. */
+  public HostOptions(int hosts, int groups, List<Variant> variants, Alteration alteration,
+      Optional<Consumer<String>> log, Optional<String> traced) {
+    this(hosts, groups, variants, alteration, log, traced, List.of(GroupPlacement.AUTOMATIC));
+  }
+
   public HostOptions(int hosts, int groups, List<Variant> variants, Alteration alteration,
       Optional<Consumer<String>> log) {
     this(hosts, groups, variants, alteration, log, Optional.empty());
@@ -64,16 +73,21 @@ public record HostOptions(
   }
 
   public HostOptions withHosts(int other) {
-    return new HostOptions(other, groups, variants, alteration, log, traced);
+    return new HostOptions(other, groups, variants, alteration, log, traced, placements);
+  }
+
+  public HostOptions withPlacements(List<GroupPlacement> others) {
+    return new HostOptions(hosts, groups, variants, alteration, log, traced, others);
   }
 
   HostOptions with(UnaryOperator<Variant> change) {
     return new HostOptions(
-        hosts, groups, variants.stream().map(change).toList(), alteration, log, traced);
+        hosts, groups, variants.stream().map(change).toList(), alteration, log, traced, placements);
   }
 
   HostOptions withoutLog() {
-    return new HostOptions(hosts, groups, variants, alteration, Optional.empty(), traced);
+    return new HostOptions(
+        hosts, groups, variants, alteration, Optional.empty(), traced, placements);
   }
 
   /** The names of the variants, as for {@code --variant}. */

@@ -101,8 +101,11 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     SimulatedHost asked = random.shuffled(world.hosts).get(0);
     for (NodeId name : random.shuffled(group.entry().orElseThrow().layout().hosts())) {
       if (!name.equals(asked.name())) {
+        // The number counts members. A group with a master may also need a host for that.
         boolean tolerated = console().status(asked, group)
-            .filter(status -> status.tolerates().orElse(0) > 0).isPresent();
+            .filter(status -> status.tolerates().orElse(0) > 0).filter(status ->
+                !group.entry().orElseThrow().usesMaster() || !status.needs().contains(name))
+            .isPresent();
         faults.keepDown(world.host(name));
         time().pass(MEETING);
         if (tolerated) {

@@ -49,6 +49,7 @@ final class RunningHost implements HostContext.Environment {
   private final SimulatedLoop loop;
   private final ComparisonBudget comparisons;
   private final HostGateway clients;
+  private final OneMachine machines;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private final SimulatedTransport transport;
   private Optional<Arrived> arriving = Optional.empty();
@@ -77,6 +78,7 @@ final class RunningHost implements HostContext.Environment {
     this.comparisons = new ComparisonBudget(host.clock()::nanos);
     this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
+    this.machines = new OneMachine(world);
     this.clients = new HostGateway(world, this);
   }
 
@@ -111,6 +113,7 @@ final class RunningHost implements HostContext.Environment {
     }
     try {
       task.run();
+      machines.check();
     } catch (CrashSignal planned) {
       host.crashAsPlanned(planned.kind());
     } catch (StorageException | HostStoppedException refusal) {
@@ -264,6 +267,7 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public HostContext.Running start(ReplicaPlan plan) {
     host.starts(plan);
+    machines.starts(plan, replicas());
     if (plan.fresh() && afterCreation >= 0) {
       disk().main().stall(afterCreation + 1);
       world.simulator.after(

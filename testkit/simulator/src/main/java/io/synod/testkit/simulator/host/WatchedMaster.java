@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
@@ -120,6 +121,11 @@ final class WatchedMaster {
     world.log(() -> "metadata: " + entry.id() + " " + entry.layout() + entry.revision()
         .map(any -> " as " + entry.shape().label() + ", to restart " + entry.outdated())
         .orElse(""));
+    GroupPlacement placement = entry.layout().placement();
+    if (placement != GroupPlacement.AUTOMATIC
+        && entry.shape().roles().size() != entry.founding().roles().size()) {
+      world.findings.used(placement == GroupPlacement.MANUAL ? "manual-placement" : "every-host");
+    }
     SimulatedGroup group = world.group(entry);
     group.changed(entry);
     for (Copy copy : entry.layout().all()) {
