@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.format.Feature;
 import io.synod.api.format.LevelSettings;
+import io.synod.api.host.GroupPlacement;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Host;
@@ -94,6 +95,19 @@ class LevelOfHostsTest {
           .hasMessageContainingAll("needs level 4", NEXT_STEP));
       result(host.finalizeUpgrade());
       changes.forEach(change -> eventually(() -> result(host.change(change))));
+    }
+  }
+
+  @Test
+  void anApplicationPlacesGroupsOnlyWhenHostsCannotGoBack() throws Exception {
+    try (Host host = start("e2ad90da", LevelSettings.MANUAL)) {
+      List<HostChange> changes = List.of(
+          new HostChange.Create(GroupSpec.named("all").placement(GroupPlacement.EVERY_HOST)),
+          new HostChange.SetPlacement("plain", GroupPlacement.MANUAL));
+      changes.forEach(change -> assertThatThrownBy(() -> result(host.change(change)))
+          .hasMessageContainingAll("needs level 7", NEXT_STEP));
+      result(host.finalizeUpgrade());
+      changes.forEach(change -> result(host.change(change)));
     }
   }
 

@@ -20,6 +20,7 @@ import io.synod.api.node.OpenWork;
 import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.StateMachine;
+import io.synod.examples.embedding.Counter;
 import io.synod.integration.harness.QuickFounding;
 import io.synod.runtime.HostBuilder;
 import io.synod.runtime.NodeBuilder;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +70,7 @@ class HangingMachineTest {
   private static final Set<String> WORK = Set.of("submit", "submitAll", "read", "readLog",
       "changeLimits", "finalizeUpgrade", "snapshot", "backup", "forceBackup", "rebuildFrom",
       "verify", "acceptDifferences", "change", "want", "transferLeadership", "create", "restore",
-      "backupAll", "restoreAll");
+      "importState", "backupAll", "restoreAll");
   /** The test ends with one of these. */
   private static final Set<String> STOPPING = Set.of("close", "kill");
   /** These answer with a refusal, because the node is not ready and the only one. */
@@ -193,7 +195,8 @@ class HangingMachineTest {
             new Change.Quorum("all"), GroupSpec.named("other").copies(1),
             HostChange.Configure.of(List.of(GROUP)),
             InputStream.nullInputStream(), directory.resolve("backup"), UnaryOperator.identity(),
-            (Consumer<String>) line -> {}, new NodeListener() {})
+            (Consumer<String>) line -> {}, new NodeListener() {},
+            (Callable<Counter>) Counter::new)
         .filter(MethodType.methodType(type).wrap().returnType()::isInstance).findFirst()
         .orElseThrow(() -> new AssertionError("add an argument of " + type));
   }
