@@ -187,11 +187,11 @@ final class HostOperator {
     });
   }
 
-  /** Keeps the replicas that the variant needs to survive the faults. */
+  /** Keeps two replicas: a lone one with passive acceptors and a lease elects every second. */
   private void addOrRemove(GroupEntry group) {
     NodeId host = any(world.hosts).name();
     List<NodeId> now = group.layout().hosts();
-    ask(now.contains(host) && now.size() >= group.founding().roles().size()
+    ask(now.contains(host) && now.size() > 2
         ? new HostChange.RemoveReplica(group.id().name(), host)
         : new HostChange.AddReplica(group.id().name(), host));
   }

@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.Overview;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.host.Request;
@@ -103,9 +104,9 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
       if (!name.equals(asked.name())) {
         // The number counts members. A group with a master may also need a host for that.
         boolean tolerated = console().status(asked, group)
-            .filter(status -> status.tolerates().orElse(0) > 0).filter(status ->
-                !group.entry().orElseThrow().usesMaster() || !status.needs().contains(name))
-            .isPresent();
+            .filter(status -> status.tolerates().orElse(0) > 0).isPresent()
+            && (!group.entry().orElseThrow().usesMaster() || console().overview(asked)
+                .flatMap(Overview::master).filter(its -> !its.needs().contains(name)).isPresent());
         faults.keepDown(world.host(name));
         time().pass(MEETING);
         if (tolerated) {
