@@ -75,7 +75,9 @@ public enum Feature {
   SITES(7, Place.LOG, "the sites of members, and the quorums that a rule over them gives"),
   GROUP_SITES(7, Place.METADATA, "groups whose replicas have the zones of their hosts as sites"),
   UNLOADED_SIZES(7, Place.METADATA,
-      "the sizes of unloaded states, and unloading while a host of the group is down");
+      "the sizes of unloaded states, and unloading while a host of the group is down"),
+  GROUP_PLACEMENT(7, Place.METADATA,
+      "groups that the application places, and changes that keep the fittest replicas");
 
   /** The format of a log that has no level yet. */
   public static final int NEW_LOG = 1;

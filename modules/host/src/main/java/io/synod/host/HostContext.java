@@ -179,6 +179,19 @@ public record HostContext(
       return true;
     }
 
+    /** Whether the application has not let its state machine start yet. */
+    default boolean awaitsApplication() {
+      return false;
+    }
+
+    /**
+     * Closes its state machine for good; it goes on voting, and passing on its log. {@code then}
+     * runs afterwards on any thread, unless the replica ends first.
+     */
+    default void closeMachine(Runnable then) {
+      post(replica -> replica.closeMachine(then));
+    }
+
     /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */
     void stop();
   }

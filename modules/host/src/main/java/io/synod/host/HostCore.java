@@ -332,11 +332,11 @@ public final class HostCore {
 
   private void replicaNow(String group, Request<Optional<HostContext.Running>> request) {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
-        .max(Comparator.comparing(LocalReplica::hasState)
-            .thenComparing(replica -> replica.lastReport().hasLeader()));
+        .max(Comparator.comparingLong(replica -> replica.copy().number()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
     Runnable again = () -> replica(group, request);
-    if (best.filter(r -> r.afterStart(again) || replicas.queue().afterWait(r, again)).isPresent()) {
+    if (best.filter(one -> one.afterStart(again) || replicas.queue().afterWait(one, again)
+        || replicas.afterHandover(one, again)).isPresent()) {
       return;
     }
     Optional<String> refusal = bootstrap.problem().or(() -> best.flatMap(replicas.queue()::refusal)

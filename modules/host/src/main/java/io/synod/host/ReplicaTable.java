@@ -57,6 +57,7 @@ final class ReplicaTable {
   private final Set<LocalReplica> unsettled = new LinkedHashSet<>();
   /** The numbers of the copies that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
+  private final MachineHandover handover;
   private final IdleReplicas idle;
   private final LoadQueue queue;
   private final ReplicaChecks checks;
@@ -71,6 +72,7 @@ final class ReplicaTable {
     this.owner = owner;
     this.mayStart = mayStart;
     this.masters = masters;
+    this.handover = new MachineHandover(this::of, context.environment()::post, this::need);
     this.idle = new IdleReplicas(context);
     this.queue = new LoadQueue(context);
     this.checks = new ReplicaChecks(context, mayStart.and(mayWork));
@@ -120,6 +122,7 @@ final class ReplicaTable {
     if (group.isMaster() || group.layout().moving()) {
       now.forEach(this::need);
     }
+    handover.review(group.id().name());
   }
 
   private LocalReplica add(GroupEntry group, Copy copy) {
@@ -145,6 +148,7 @@ final class ReplicaTable {
     queue.remove(replica);
     checks.forget(replica);
     if (replica.retire()) {
+      handover.ended(replica);
       erase(replica.copy().number());
     }
     idle.touch(replica);
@@ -153,6 +157,7 @@ final class ReplicaTable {
   void ended(LocalReplica replica) {
     startedAt.remove(replica);
     checks.forget(replica);
+    handover.ended(replica);
     idle.touch(replica);
     if (!byNumber.containsKey(replica.copy().number())) {
       erase(replica.copy().number());
@@ -172,6 +177,7 @@ final class ReplicaTable {
   void onSpace() {
     withoutSpace.forEach(LocalReplica::onSpace);
     withoutSpace.stream().filter(LocalReplica::isWaiting).forEach(waiting::add);
+    withoutSpace.forEach(replica -> handover.review(replica.group().id().name()));
     withoutSpace.removeIf(replica -> !replica.waitsForSpace());
   }
 
@@ -218,6 +224,9 @@ final class ReplicaTable {
     unsettled.add(replica);
     idle.touch(replica);
     replica.afterUnloading(() -> need(replica));
+    if (replica.isStartable()) {
+      handover.waitingBefore(replica).ifPresent(this::need);
+    }
     if (replica.isStartable() && mayStart(replica)) {
       waiting.remove(replica);
       awaited.remove(replica);
@@ -228,7 +237,17 @@ final class ReplicaTable {
     return replica.running();
   }
 
+  /** While it waited for room, another replica of its group may have got the state machine. */
+  private void beginQueued(LocalReplica replica) {
+    if (handover.admits(replica)) {
+      begin(replica);
+    } else {
+      waiting.add(replica);
+    }
+  }
+
   private void begin(LocalReplica replica) {
+    handover.starts(replica);
     long number = replica.copy().number();
     records.loaded(number);
     boolean fresh = !records.created().containsKey(number);
@@ -266,7 +285,12 @@ final class ReplicaTable {
   }
 
   private boolean mayStart(LocalReplica replica) {
-    return mayStart.test(replica.group());
+    return mayStart.test(replica.group()) && handover.admits(replica);
+  }
+
+  /** As {@link MachineHandover#afterTurn}. */
+  boolean afterHandover(LocalReplica replica, Runnable task) {
+    return handover.afterTurn(replica, task);
   }
 
   /** What the host tells others about it. One that waits for room may be behind its group. */
@@ -281,6 +305,7 @@ final class ReplicaTable {
   }
 
   void reported(LocalReplica replica) {
+    handover.review(replica.group().id().name());
     unsettled.add(replica);
     idle.touch(replica);
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
@@ -371,7 +396,7 @@ final class ReplicaTable {
         next.remove();
       }
     }
-    queue.admitMore(this::begin);
+    queue.admitMore(this::beginQueued);
     startMore();
     checks.review();
     if (queue.isEmpty() && !context.environment().isBusy()) {

@@ -13,8 +13,8 @@ import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.ShapeRules;
-import io.synod.host.directory.Copy;
 import io.synod.host.StateRoom;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
@@ -54,6 +54,7 @@ final class RunningHost implements HostContext.Environment {
   private final HostGateway clients;
   private final ReplicaHandles handles;
   private final StateRoom room;
+  private final OneMachine machines;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private final SimulatedTransport transport;
   private Optional<Arrived> arriving = Optional.empty();
@@ -82,6 +83,7 @@ final class RunningHost implements HostContext.Environment {
     this.comparisons = new ComparisonBudget(host.clock()::nanos);
     this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
+    this.machines = new OneMachine(world);
     this.clients = new HostGateway(world, this);
     this.handles = new ReplicaHandles(world, this);
     this.room = world.settings.get(FixedLimit.TIMES_LEAST) == 0 ? StateRoom.UNLIMITED
@@ -119,6 +121,7 @@ final class RunningHost implements HostContext.Environment {
     }
     try {
       task.run();
+      machines.check();
     } catch (CrashSignal planned) {
       host.crashAsPlanned(planned.kind());
     } catch (StorageException | HostStoppedException refusal) {
@@ -280,6 +283,7 @@ final class RunningHost implements HostContext.Environment {
     if (disk().damaged().contains(plan.copy().number())) {
       return DamagedReplicas.failedStart(plan);
     }
+    machines.starts(plan, replicas());
     if (plan.fresh() && afterCreation >= 0) {
       disk().main().stall(afterCreation + 1);
       world.simulator.after(
