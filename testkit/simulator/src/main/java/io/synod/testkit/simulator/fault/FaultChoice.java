@@ -68,7 +68,7 @@ public final class FaultChoice {
       random.nextBoolean(); // its place among the draws of the other kinds
       return Math.floorMod(options.seed() + 1, CLOCK_BEYOND_ONE_IN) == 0;
     } else if (kind == FaultKind.DAMAGED_REPLICA) { // small limits let hosts unload
-      return on.contains(FaultKind.SMALL_LIMITS) && simulator.stream(kind.label()).nextBoolean();
+      return on.contains(FaultKind.SMALL_LIMITS);
     } else if (kind != FaultKind.SMALL_LIMITS && kind != FaultKind.SICK_HOST
         && FaultGroups.ofOperator().contains(kind)) {
       return simulator.stream(kind.label()).nextInt(PROCEDURE_ONE_IN) == 0;

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 /**
  * A host restarts, and cannot start its unloaded replicas any more, as with lost snapshots or a
  * faulty release. Nobody uses their groups. The operator goes on with a rolling restart if
- * {@code may-stop} agrees, and all groups must then serve. In the end the damage is repaired.
+ * {@code may-stop} agrees, and the groups of the next host must then serve. In the end the damage
+ * is repaired.
  */
 record DamagedReplicas(HostWorld world, FaultScheduler faults) {
   /** A replica that has refused to unload is asked again within this time. */
@@ -69,8 +70,11 @@ record DamagedReplicas(HostWorld world, FaultScheduler faults) {
         .filter(other -> other != host).toList();
     others.stream().filter(next -> console().mayStop(host, next)).findFirst().ifPresent(next -> {
       faults.keepDown(next);
-      console().groups().forEach(group -> console().requireService(group, "ToleratesWhatItSays",
-          fact + "; it has said that " + next.id() + " may stop", () -> true));
+      // The damage alone may stop a group that has nothing to do with that host.
+      console().groups().stream()
+          .filter(group -> group.entry().orElseThrow().layout().hosts().contains(next.id()))
+          .forEach(group -> console().requireService(group, "ToleratesWhatItSays",
+              fact + "; it has said that " + next.id() + " may stop", () -> true));
       faults.release(next);
     });
     time().require("DamageIsFound", fact, () -> hit.values().stream().allMatch(group -> console()
