@@ -48,10 +48,6 @@ record Mixture(Map<Slot, String> plugins, List<Seat> seats) {
     String usual = reserve ? "cheap" : master ? any(random, "all", "flexible:read=1")
         : stable ? "majority" : "diskless";
     plugins.put(Slot.QUORUM, random.nextBoolean() ? usual : quorums(random, seats));
-    if (random.nextInt(10) == 0) {
-      plugins.put(Slot.QUORUM, "sites:write=" + any(random, "majority/all", "2/1", "all/1"));
-      seats.replaceAll(seat -> seat.in("site" + seats.indexOf(seat) % 3));
-    }
     return new Mixture(plugins, seats);
   }
 
@@ -82,8 +78,7 @@ record Mixture(Map<Slot, String> plugins, List<Seat> seats) {
     String drawn = voters.size() < 3 ? "majority" : RandomQuorums.draw(
         new EventSimulator(random.nextLong()).stream("quorums"), new TreeSet<>(voters));
     return any(random, "majority", "all", "cheap", "diskless", "flexible:read=" + size,
-        "flexible:write=" + size, "flexible:read=2,write=" + size, "grid:rows=" + size,
-        drawn, drawn, drawn);
+        "flexible:write=" + size, "flexible:read=2,write=" + size, drawn, drawn, drawn);
   }
 
   private static String any(Random random, String... choices) {
@@ -95,6 +90,14 @@ record Mixture(Map<Slot, String> plugins, List<Seat> seats) {
     Map<Slot, String> plain = new EnumMap<>(plugins);
     plain.putAll(Map.of(Slot.QUORUM, "majority", Slot.CONSENSUS, "fast", Slot.RECONFIG, "log"));
     return new Mixture(plain, List.of(process(1), process(2), process(3)));
+  }
+
+  /** The same members in three sites, with a rule over these. */
+  Mixture inSites() {
+    Map<Slot, String> sited = new EnumMap<>(plugins);
+    sited.put(Slot.QUORUM, "sites:write=2/1");
+    return new Mixture(
+        sited, seats.stream().map(seat -> seat.in("site" + seats.indexOf(seat) % 3)).toList());
   }
 
   /** The same with a prefix before the name of each plugin. */

@@ -61,11 +61,13 @@ class RenamedPluginsTest {
     Set<String> ran = new TreeSet<>();
     Random random = new Random(1);
     for (int seed = 1; seed <= MIXTURES; seed++) {
-      Mixture mixture = Mixture.drawn(random);
-      Mixture renamed = mixture.renamed(OWN);
-      assertThat(explained(renamed)).as("%s", mixture).isEqualTo(explained(mixture));
-      if (isWorthARun(mixture) && ran.addAll(parts(mixture))) {
-        assertThat(story(renamed, seed)).as("%s", mixture).isEqualTo(story(mixture, seed));
+      Mixture drawn = Mixture.drawn(random);
+      for (Mixture mixture : seed % 10 == 0 ? List.of(drawn, drawn.inSites()) : List.of(drawn)) {
+        Mixture renamed = mixture.renamed(OWN);
+        assertThat(explained(renamed)).as("%s", mixture).isEqualTo(explained(mixture));
+        if (isWorthARun(mixture) && ran.addAll(parts(mixture))) {
+          assertThat(story(renamed, seed)).as("%s", mixture).isEqualTo(story(mixture, seed));
+        }
       }
     }
     assertThat(ran).containsAll(shipped.stream()
