@@ -185,6 +185,11 @@ public final class Replication {
     }
   }
 
+  /** The node goes on without its state machine. {@code then} runs after the last call of that. */
+  public void closeMachine(Runnable then) {
+    calls().close(then);
+  }
+
   void endOfTurn() {
     upgrade.endOfTurn();
     replica.endOfTurn();

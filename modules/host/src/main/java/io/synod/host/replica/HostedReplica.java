@@ -405,7 +405,7 @@ public final class HostedReplica implements MessageHandler {
 
   /** The node goes on without its state machine. {@code then} runs after the last call of that. */
   public void closeMachine(Runnable then) {
-    core.replication().calls().close(then);
+    core.replication().closeMachine(then);
   }
 
   /** As {@link NodeCore#beforeDeletion}. */
