@@ -97,6 +97,8 @@ class HostsTest {
     await().atMost(CounterHosts.PATIENCE).until(() -> sitesOf("g1").equals(sitesOf("g0")));
     hosts.until(all -> all.stoppedByZone().equals(Map.of("a", 0, "b", 1, "c", 0)));
 
+    // Pinned, or the balance could move its replica in c to the new host first.
+    CounterHosts.join(hosts.any().change(new HostChange.Lead("g0", CounterHosts.name(1))));
     hosts.keys.put("synod.host.zone", "c");
     hosts.start(4);
     hosts.until(all -> all.countHosts(HostInfo::live) == 4);
