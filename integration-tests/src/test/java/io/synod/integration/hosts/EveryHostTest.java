@@ -87,7 +87,9 @@ class EveryHostTest {
     processes.values().forEach(host -> {
       assertThat(EveryHostProcess.madeIn(host.out() + host.err()))
           .containsExactlyInAnyOrderElementsOf(once);
-      assertThat(host.out() + host.err()).doesNotContain("logicalState");
+      assertThat((host.out() + host.err()).lines().filter(line -> line.contains("logicalState")))
+          .as("only the application's groups lack that method")
+          .allMatch(line -> GROUPS.stream().anyMatch(group -> line.contains("[" + group + " ")));
     });
   }
 
