@@ -162,8 +162,21 @@ class FullDiskTest {
         assertThat(redis.del(keys.get(i))).isOne();
       }
     }
-    await().atMost(ChildProcess.TIMEOUT).until(() -> IntStream.range(0, Cluster.SIZE).allMatch(
-        node -> cluster.data(node).toFile().getUsableSpace() > 12 << 20 && accepts(node)));
+    await().atMost(ChildProcess.TIMEOUT).until(() -> allHaveReserve()
+        && IntStream.range(0, Cluster.SIZE).allMatch(
+            node -> freeBytes(node) > 12 << 20 && accepts(node)));
+  }
+
+  private long freeBytes(int node) {
+    return cluster.data(node).toFile().getUsableSpace();
+  }
+
+  /**
+   * A disk is full below 9 MB. On so small a disk, a compaction that RocksDB has begun and further
+   * writes can together use up the reserve, which stops that node.
+   */
+  private boolean allHaveReserve() {
+    return IntStream.range(0, Cluster.SIZE).allMatch(node -> freeBytes(node) > 7 << 20);
   }
 
   /** The data fits, but the log and the overwritten values do not, and they come at full speed. */
@@ -187,18 +200,20 @@ class FullDiskTest {
     assertReads();
   }
 
-  /** Writes until it is refused, and returns the number of new keys. */
-  private static int fill(Jedis redis, Random random, List<String> keys) {
+  /** Writes until it is refused or a reserve runs low, and returns the number of new keys. */
+  private int fill(Jedis redis, Random random, List<String> keys) {
     byte[] value = new byte[50_000];
-    for (int count = 0; ; count++) {
+    int count = 0;
+    for (; allHaveReserve(); count++) {
       String key = "k" + keys.size();
       random.nextBytes(value);
       try {
         redis.set(key.getBytes(StandardCharsets.UTF_8), value);
       } catch (JedisDataException e) {
-        return count;
+        break;
       }
       keys.add(key);
     }
+    return count;
   }
 }
