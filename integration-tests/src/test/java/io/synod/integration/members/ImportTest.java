@@ -20,8 +20,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ImportTest {
   private static final Types<Shop> TYPES =
       Types.of(1, Shop.class).add(2, Price.class).add(3, Rename.class);
+  private static final Types<Office> OFFICE = Types.of(1, Office.class).add(2, Urge.class);
 
   @TempDir
   private Path directory;
@@ -57,6 +63,24 @@ class ImportTest {
     public Void apply(Shop shop, Context context) {
       shop.names().add(name);
       return null;
+    }
+  }
+
+  record Office(Map<String, Queue<Integer>> byNumber, Map<String, Queue<Integer>> byName,
+      List<Integer> urged, List<Integer> unused, Table<String, Queue<Integer>> stored) {}
+
+  /** Adds a job that must come first, and says what is seen in other places. */
+  record Urge(int job) implements Command<Office, String> {
+    @Override
+    public String apply(Office office, Context context) {
+      office.byNumber().get("1").add(job);
+      office.byNumber().put("2", new ArrayDeque<>());
+      office.urged().clear();
+      office.urged().add(job);
+      Queue<Integer> stored = office.stored().get("stored").orElseThrow();
+      stored.add(job);
+      return office.byName().get("ann").remove() + " " + stored.remove() + " " + office.urged()
+          + " " + office.unused();
     }
   }
 
@@ -92,6 +116,50 @@ class ImportTest {
     change(first, nodes.addition("n2"));
 
     assertThat(StateClient.of(TYPES, second).query(new Price("bolt"))).isEqualTo("[old, new] 7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void importedDataKeepsItsSharingAndItsClasses(boolean onDisk) throws Exception {
+    Function<Office, StateMachine> machine = office ->
+        onDisk ? new RocksStateMachine<>(OFFICE, office) : new TypedStateMachine<>(OFFICE, office);
+    Supplier<StateMachine> empty = () -> machine.apply(
+        new Office(Map.of(), Map.of(), List.of(), List.of(), Table.empty()));
+    Queue<Integer> jobs = new PriorityQueue<>(List.of(5, 7));
+    Office old = new Office(Map.of("1", jobs), new HashMap<>(Map.of("ann", jobs)), List.of(),
+        List.of(), Table.of(Map.of("stored", new PriorityQueue<>(jobs))));
+    Node first = nodes.start("n1", founder(empty.get(), () -> machine.apply(old)));
+    first.snapshot().toCompletableFuture().join();
+    Node second = nodes.startEmpty("n2", empty.get());
+    change(first, nodes.addition("n2"));
+
+    for (Node node : List.of(first, second)) {
+      assertThat(StateClient.of(OFFICE, node).submit(new Urge(2))).isEqualTo("2 2 [2] []");
+    }
+  }
+
+  @Test
+  void whatNoSnapshotTakesIsImportedAsACopy() throws Exception {
+    List<String> names = new ArrayList<>(List.of("a", "b"));
+    Node first = nodes.start("n1", founder(emptyShop(), () ->
+        new TypedStateMachine<>(TYPES, new Shop(names.subList(0, 1), Table.empty()))));
+
+    assertThat(StateClient.of(TYPES, first).query(new Price("bolt"))).isEqualTo("[a] 0");
+  }
+
+  @Test
+  void aChangeAfterTheStateMachineHasGotTheDataIsNotImported() throws Exception {
+    List<String> names = new ArrayList<>(List.of("a", "b"));
+    StateMachine filled = new TypedStateMachine<>(TYPES, new Shop(names, Table.empty()));
+    names.clear();
+
+    Node first = nodes.start("n1", founder(emptyShop(), () -> filled));
+
+    assertThat(StateClient.of(TYPES, first).query(new Price("bolt"))).isEqualTo("[a, b] 0");
+  }
+
+  private static StateMachine emptyShop() {
+    return new TypedStateMachine<>(TYPES, new Shop(List.of(), Table.empty()));
   }
 
   @Test

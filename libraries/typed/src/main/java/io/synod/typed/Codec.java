@@ -71,10 +71,16 @@ final class Codec {
   /** The Kryo of every encoder and decoder. */
   static final class OfApplication extends Kryo {
     private final AccessOrders accessOrders;
+    private final Immutables immutables;
 
-    private OfApplication(AccessOrders accessOrders) {
+    private OfApplication(Types<?> types) {
       super(new NumbersOnly(), null);
-      this.accessOrders = accessOrders;
+      this.accessOrders = types.accessOrders();
+      this.immutables = new Immutables(types.ownValues().keySet());
+    }
+
+    Immutables immutables() {
+      return immutables;
     }
 
     AccessOrders accessOrders() {
@@ -107,7 +113,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    kryo = new OfApplication(types.accessOrders());
+    kryo = new OfApplication(types);
     ofFewBytes = new Decoder(kryo, new byte[FEW_BYTES]);
     encoder = new Encoder(kryo);
     compared = new ComparedEncoder(kryo);

@@ -198,6 +198,12 @@ enum Container {
     return nearest == UNORDERED_SET || nearest == UNORDERED_MAP;
   }
 
+  /** Whether an initial or imported state gets a modifiable copy in the order of insertion. */
+  boolean isCopiedAtFirst() {
+    return access != Access.MODIFIABLE || this == FIXED_SIZE_LIST || this == HASH_SET
+        || this == HASH_MAP;
+  }
+
   boolean isHashTable() {
     return this == HASH_SET || this == HASH_MAP || this == CONCURRENT_SET || this == CONCURRENT_MAP;
   }

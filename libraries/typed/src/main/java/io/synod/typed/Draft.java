@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.Map;
@@ -26,6 +27,25 @@ record Draft(int version, Chunks outline, Gaps gaps, Optional<Exact> exact) {
    * @param number of the collection itself, in the outline
    */
   record Content(int number, Postponed values) {}
+
+  /** The bytes of a mutable value. No record, because {@link SharedValues} looks into those. */
+  static final class Encoded {
+    private final byte[] bytes;
+    private final ValueCodec codec;
+
+    Encoded(byte[] bytes, ValueCodec codec) {
+      this.bytes = bytes;
+      this.codec = codec;
+    }
+
+    void writeTo(Output out) {
+      out.writeBytes(bytes);
+    }
+
+    Object read(Kryo kryo) {
+      return codec.reader().apply(new Decoder(kryo, bytes));
+    }
+  }
 
   /**
    * What only format 4 has.

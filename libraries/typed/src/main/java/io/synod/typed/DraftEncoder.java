@@ -28,6 +28,10 @@ class DraftEncoder extends SnapshotEncoder {
     return new Draft(active(), outline, gaps, exact());
   }
 
+  final Immutables immutables() {
+    return ((Codec.OfApplication) kryo()).immutables();
+  }
+
   Optional<Draft.Exact> exact() {
     return Optional.empty();
   }
@@ -63,7 +67,7 @@ class DraftEncoder extends SnapshotEncoder {
   }
 
   private boolean postpones(Collection<?> elements, ValueCodec element) {
-    Predicate<Object> isFixed = Immutables.of(element);
+    Predicate<Object> isFixed = immutables().of(element);
     Postponed content =
         new Postponed(List.of(element), elements.size(), where(), kryo().getDepth(), allowed());
     for (Object one : elements) {
@@ -77,8 +81,8 @@ class DraftEncoder extends SnapshotEncoder {
   }
 
   private boolean postpones(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    Predicate<Object> isFixedKey = Immutables.of(key);
-    Predicate<Object> isFixedValue = Immutables.of(value);
+    Predicate<Object> isFixedKey = immutables().of(key);
+    Predicate<Object> isFixedValue = immutables().of(value);
     Postponed content =
         new Postponed(List.of(key, value), map.size(), where(), kryo().getDepth(), allowed());
     for (Map.Entry<?, ?> entry : map.entrySet()) {

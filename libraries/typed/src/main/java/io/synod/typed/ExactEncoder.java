@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,11 +36,11 @@ final class ExactEncoder extends DraftEncoder {
 
   private final BitSet shared = new BitSet();
   private final SerialForm serial = new SerialForm();
+  private final Map<Object, Draft.Encoded> encoded = new IdentityHashMap<>();
   private long heapBytes;
 
   ExactEncoder(Kryo kryo, int active) {
     super(kryo, active, Repertoire.FULL);
-    with(Orders.KEPT);
   }
 
   @Override
@@ -55,12 +56,17 @@ final class ExactEncoder extends DraftEncoder {
 
   @Override
   void shareable(Object value, ValueCodec codec) {
-    later(value, codec);
+    later(immutables().isImmutable(value) ? value : encoded.computeIfAbsent(value, any -> {
+      Encoder now = new Encoder(kryo());
+      codec.writer().accept(now, value);
+      uses(now.version());
+      return new Draft.Encoded(now.toBytes(), codec);
+    }), codec);
   }
 
   @Override
   void record(Object record, Runnable fields) {
-    if (Immutables.isImmutable(record)) {
+    if (immutables().isImmutable(record)) {
       later(record, null);
     } else {
       super.record(record, fields);
@@ -74,7 +80,8 @@ final class ExactEncoder extends DraftEncoder {
 
   @Override
   void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
-    table.place().stored(active()).ifPresentOrElse(entries -> {
+    Optional<StoredEntries> stored = isImport() ? Optional.empty() : table.place().stored(active());
+    stored.ifPresentOrElse(entries -> {
       heapBytes += (long) entries.size() * StoredEntries.ENTRY_BYTES;
       writeVarInt(WITH_STORED, true);
       gap(entries, null);
@@ -120,7 +127,7 @@ final class ExactEncoder extends DraftEncoder {
     if (opened.isChecked()) {
       changed("has a checked collection, which comes back without its check: leave that out");
     }
-    if (opened.row() == Container.CHECKED) {
+    if (opened.row() == Container.CHECKED || opened.row() == Container.UNMODIFIABLE && isImport()) {
       content.accept(opened.inner());
     } else {
       tagged(value, CONTAINER + opened.row().ordinal(), false, () -> {
@@ -133,7 +140,9 @@ final class ExactEncoder extends DraftEncoder {
 
   @Override
   Container stored(Container own, Object value, Container declared) {
-    if (own == Container.LIST_OF && takesNull((List<?>) value)) {
+    if (isImport() && own.isCopiedAtFirst()) {
+      return Container.ofReadOnly(value, Container.LIST);
+    } else if (own == Container.LIST_OF && takesNull((List<?>) value)) {
       return Container.TO_LIST;
     } else if (own == Container.OF_LIBRARY) {
       Container like = Container.ofReadOnly(value, own);

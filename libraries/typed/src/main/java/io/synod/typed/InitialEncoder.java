@@ -1,8 +1,10 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import io.synod.api.format.QuickHash;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,17 +25,18 @@ final class InitialEncoder extends Encoder {
   }
 
   /** A state whose collections can be changed, and what a snapshot of it needs. */
-  record Copy(ReplicatedState state, Repertoire needs) {}
+  record Copy(ReplicatedState state, Repertoire needs, Original original) {}
+
+  /** The state that the application gave, its hash at that time, and what the copy has lost. */
+  record Original(ReplicatedState state, long hash, List<String> warnings) {
+    boolean hasChanged(Types<?> types) {
+      return hash != types.use(
+          codec -> QuickHash.of(Codec.encode(state, new InitialEncoder(codec.forState(), false))));
+    }
+  }
 
   /** A collection in a field. {@code row} is empty if the table lacks its class. */
   private record Found(String where, Class<?> type, Optional<Container> row) {
-    /** The manual promises modifiable copies with the order of insertion for these. */
-    boolean isMeantToBeCopied() {
-      return row.filter(one -> one.access() != Container.Access.MODIFIABLE
-          || one == Container.FIXED_SIZE_LIST || one == Container.HASH_SET
-          || one == Container.HASH_MAP).isPresent();
-    }
-
     String warning() {
       String name = row.equals(Optional.of(Container.ACCESS_MAP))
           ? "LinkedHashMap in the order of access" : type.getName();
@@ -51,9 +54,10 @@ final class InitialEncoder extends Encoder {
       ReplicatedState copy = codec.decode(ReplicatedState.class, bytes, 1, Repertoire.FULL);
       InitialEncoder again = new InitialEncoder(codec.forState(), true);
       again.object(copy); // a constructor may have made the classes again
-      out.found.stream().filter(one -> !one.isMeantToBeCopied() && !again.found.contains(one))
-          .map(Found::warning).forEach(types::warnOnce);
-      return new Copy(copy, out.used() == Repertoire.BASIC ? Repertoire.BASIC : Repertoire.FULL);
+      List<String> lost = out.found.stream().filter(one -> !again.found.contains(one)
+          && one.row.filter(Container::isCopiedAtFirst).isEmpty()).map(Found::warning).toList();
+      return new Copy(copy, out.used() == Repertoire.BASIC ? Repertoire.BASIC : Repertoire.FULL,
+          new Original(state, QuickHash.of(bytes), lost));
     });
   }
 

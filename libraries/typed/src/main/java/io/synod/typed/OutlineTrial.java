@@ -42,7 +42,8 @@ final class OutlineTrial extends TrialDecoder {
 
   @Override
   Object later() {
-    return gaps.endingAt(total());
+    Object content = gaps.endingAt(total());
+    return content instanceof Draft.Encoded value ? value.read(kryo()) : content;
   }
 
   @Override

@@ -1,18 +1,21 @@
 package io.synod.typed;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the immutable values that a {@link Draft} has more than once. Short strings count by their
  * content, since that hash is quicker.
  *
  * <p>For a small state the answer is exact, so that a simulation gets the same bytes in each run.
- * A large one has only two bits for each hash. Other values with such a hash then count too, and
- * parts of them may be missed, which costs a restore a little memory.
+ * A large one has only two bits for each hash, so other values with such a hash count too. No
+ * shared record is missed. A few other values may be, which costs a restore a little memory.
  */
 final class SharedValues {
   private static final int SHORT = 64;
@@ -20,6 +23,7 @@ final class SharedValues {
 
   private final Codec codec;
   private final Sightings sightings;
+  private final Set<Object> revisited = Collections.newSetFromMap(new IdentityHashMap<>());
   private long distinct;
 
   private interface Sightings {
@@ -74,13 +78,24 @@ final class SharedValues {
     if (value instanceof Optional<?> optional) {
       visit(optional.orElse(null), depth);
     } else if (value != null && !ValueCodec.isBox(value.getClass()) && !(value instanceof Enum<?>)
-        && !isCrowded() && sightings.add(value)) {
-      distinct++;
+        && !isCrowded()) {
+      boolean isFirst = sightings.add(value);
+      distinct += isFirst ? 1 : 0;
       if (value instanceof Record && depth < Codec.MAX_DEPTH) {
-        for (RecordField field : codec.fieldsOf(value.getClass())) {
-          if (!field.accessor().getReturnType().isPrimitive()) {
-            visit(field.stored(value), depth + 1);
-          }
+        visitParts(value, isFirst, depth);
+      }
+    }
+  }
+
+  /** A record that seems to be known may only have the hash of another, and contain shared ones. */
+  private void visitParts(Object record, boolean isFirst, int depth) {
+    List<RecordField> fields = codec.fieldsOf(record.getClass());
+    if (isFirst || sightings instanceof Hashed
+        && fields.stream().anyMatch(field -> field.codec().isComposed()) && revisited.add(record)) {
+      for (RecordField field : fields) {
+        if (field.codec().isComposed()
+            || isFirst && !field.accessor().getReturnType().isPrimitive()) {
+          visit(field.stored(record), depth + 1);
         }
       }
     }

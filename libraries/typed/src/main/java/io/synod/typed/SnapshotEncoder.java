@@ -49,6 +49,8 @@ class SnapshotEncoder extends Encoder {
     AS_ITERATED,
     /** For a copy that must behave like the state: see {@link HashTables}, {@link Unordered}. */
     KEPT,
+    /** For an import: see {@link Container#isCopiedAtFirst}. */
+    IMPORTED,
     /** For a copy that is compared: only {@link Unordered}. */
     MARKED,
     /** For a value of a table, of which each replica only ever reads its own copy. */
@@ -75,6 +77,10 @@ class SnapshotEncoder extends Encoder {
   final SnapshotEncoder with(Orders wanted) {
     orders = allowed() == Repertoire.FULL ? wanted : Orders.AS_ITERATED;
     return this;
+  }
+
+  final boolean isImport() {
+    return orders == Orders.IMPORTED;
   }
 
   @Override
@@ -214,14 +220,15 @@ class SnapshotEncoder extends Encoder {
         ? queue.comparator() : super.comparatorOf(elements);
   }
 
-  /** Called when a whole state is written. */
-  final void requireNoViews() {
+  /** Called when a whole state is written. Returns a warning for each field that may have one. */
+  final List<String> requireNoViews() {
     views.find(written.keySet()).ifPresent(field -> {
       throw new IllegalArgumentException("a collection in " + field + " is a view of another one,"
           + " which a snapshot cannot restore: copy it, or take the view where you need it");
     });
-    views.ranges().forEach(field -> changes.add(new Change(
-        field, "has a range of a sorted set, which comes back without its bounds: copy it")));
+    return views.ranges().map(field -> field + " has a range of a sorted set. It comes back without"
+        + " its bounds, as a copy that no longer follows that set, and then replicas can differ:"
+        + " copy it into a TreeSet, or take the range where you need it").toList();
   }
 
   @Override
@@ -240,8 +247,8 @@ class SnapshotEncoder extends Encoder {
   /** A set no longer finds an element that has changed, but the restored set would. */
   private void requireFound(Set<?> keys, ValueCodec key, long mutablesBefore) {
     boolean hasMutableContent = mutables > mutablesBefore + 1;
-    boolean isOrderedByState =
-        orders == Orders.KEPT && keys instanceof SortedSet<?> set && set.comparator() != null;
+    boolean isOrderedByState = (orders == Orders.KEPT || isImport())
+        && keys instanceof SortedSet<?> set && set.comparator() != null;
     if (hasMutableContent && (key.isComposed() || isOrderedByState)
         && !keys.stream().allMatch(keys::contains)) {
       throw refusal("has an element or key that was changed after it was added: remove it before"
@@ -254,7 +261,10 @@ class SnapshotEncoder extends Encoder {
         "has the class " + value.getClass().getName() + ", which a snapshot cannot restore: copy it"
             + " into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
     Container row = stored(own, value, declared);
-    tagged(value, CONTAINER + row.ordinal(), own.access() == Container.Access.MODIFIABLE, () -> {
+    boolean mutable = own.access() == Container.Access.MODIFIABLE;
+    // All empty results of List.of are one object, but each must become a list of its own.
+    boolean unshared = !mutable && isImport();
+    tagged(unshared ? new Object() : value, CONTAINER + row.ordinal(), mutable, () -> {
       parameters(row, value);
       content.run();
     });

@@ -62,7 +62,7 @@ final class SnapshotFormat {
       SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version(), allowed);
       out.writeBytes(new byte[HEADER]);
       writeBody(out, state, agreement);
-      out.requireNoViews();
+      out.requireNoViews().forEach(types::warnOnce);
       byte[] bytes = out.toBytes();
       bytes[HEADER - 1] = formatOf(out.used());
       return new Encoded(bytes, out.beyondContent());
@@ -82,14 +82,14 @@ final class SnapshotFormat {
    * Does the part for which the state must stand still. Any thread may do the rest, which fails
    * unless the state could be restored.
    */
-  Writer capture(
-      ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed, Lineage lineage) {
+  Writer capture(ReplicatedState state, Optional<Agreement> agreement, Repertoire allowed,
+      Lineage lineage, SnapshotEncoder.Orders orders) {
     Draft draft = types.use(codec -> {
       DraftEncoder out = lineage == Lineage.EARLIER
           ? new DraftEncoder(codec.forState(), state.version(), allowed)
           : new ExactEncoder(codec.forState(), state.version());
-      writeBody(out.with(SnapshotEncoder.Orders.KEPT), state, agreement);
-      out.requireNoViews();
+      writeBody(out.with(orders), state, agreement);
+      out.requireNoViews().forEach(types::warnOnce);
       if (!Inspection.isComparing()) {
         out.changes().forEach(types::warnOnce);
       }
@@ -106,6 +106,25 @@ final class SnapshotFormat {
         throw causeOf(e).orElseGet(() -> notRestorable(e));
       }
     };
+  }
+
+  /** Warns and returns nothing if only a copy of that state can be imported. */
+  Optional<InputStream> ofImport(InitialEncoder.Original given, int level) {
+    try {
+      if (!Feature.EXACT_SNAPSHOTS.isIn(level)) {
+        throw new IllegalStateException(Feature.EXACT_SNAPSHOTS.refusal("an exact import"));
+      } else if (given.hasChanged(types)) {
+        throw new IllegalStateException("the state was changed after the state machine got it");
+      }
+      Chunks bytes = new Chunks();
+      capture(given.state(), Optional.empty(), Repertoire.FULL, Lineage.EXACT,
+          SnapshotEncoder.Orders.IMPORTED).writeTo(bytes);
+      return Optional.of(bytes.read());
+    } catch (IOException | RuntimeException e) {
+      Warnings.log("the import takes a copy, in which no two fields share an object, and each"
+          + " collection has the kind of its field, because " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static long finishNearest(Codec codec, Draft draft, Repertoire allowed, Output out) {

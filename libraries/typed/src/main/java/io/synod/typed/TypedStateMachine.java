@@ -79,6 +79,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   private RecordsSignal records = new RecordsSignal();
   private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
+  /** For an import. Empty as soon as this machine runs with its copy, or has another state. */
+  private Optional<InitialEncoder.Original> original;
   /** For snapshots: that of the last applied command, so that all replicas write equal bytes. */
   private Repertoire repertoire;
   private Lineage lineage = Lineage.EARLIER;
@@ -114,6 +116,7 @@ public final class TypedStateMachine<S> implements StateMachine {
         InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = copy.state();
     this.repertoire = copy.needs();
+    this.original = Optional.of(copy.original());
     this.origin = new InitialState(types, layout, now.state());
     this.tables = new Tables(types, now.state(), disk, entries);
     this.guards = new Guards(types, now);
@@ -126,6 +129,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public void acceptOrigin(byte[] ofCluster) {
+    keepCopy();
     Map<Integer, Object> reordered = origin.accept(ofCluster, tables);
     if (!reordered.isEmpty() && now.number() == 0) {
       now = new ReplicatedState(0, now.version(), now.announced(),
@@ -163,6 +167,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] applyInEarlierLineage(Context context, ByteBuffer command) {
+    keepCopy();
     lineage = lineageAt(context);
     try {
       return applyOrReject(context, command);
@@ -475,9 +480,9 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (disk.isPresent()) { // tables in the heap are checked while they are encoded
       SnapshotFormat.requireActive(tables.version(), now.version());
     }
-    if (agreement.isPresent() || repertoire == Repertoire.FULL) {
-      SnapshotFormat.Writer writer = snapshots.capture(
-          now, agreement, repertoire, Inspection.isComparing() ? Lineage.EARLIER : lineage);
+    if (agreement.isPresent() || repertoire == Repertoire.FULL || lineage != Lineage.EARLIER) {
+      SnapshotFormat.Writer writer = snapshots.capture(now, agreement, repertoire,
+          Inspection.isComparing() ? Lineage.EARLIER : lineage, SnapshotEncoder.Orders.KEPT);
       return out -> heapBytes = writer.writeTo(out);
     }
     SnapshotFormat.Encoded whole = snapshots.encode(now, agreement, repertoire);
@@ -504,7 +509,24 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Extras extras() {
-    return new TypedExtras(heapBytes);
+    return new TypedExtras(heapBytes, this::prepareImport);
+  }
+
+  private void keepCopy() {
+    original.ifPresent(given -> given.warnings().forEach(types::warnOnce));
+    original = Optional.empty();
+  }
+
+  /** The copy has split shared objects, and changed classes. So a snapshot takes its place. */
+  private void prepareImport(int level) throws IOException {
+    if (original.isEmpty()) {
+      return;
+    }
+    Optional<InputStream> snapshot = snapshots.ofImport(original.get(), level);
+    if (snapshot.isPresent()) {
+      restore(snapshot.get());
+    }
+    keepCopy();
   }
 
   /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */
@@ -537,6 +559,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   /** The heap need not hold two states. If the restore fails, the replica stops anyway. */
   private void releaseState() {
+    original = Optional.empty();
     if (tables != null) {
       tables.dropInitialEntries();
     }

@@ -114,12 +114,15 @@ public final class Types<S> {
   }
 
   /**
-   * Adds an immutable class that is no record, with the code that writes and reads it. For a
+   * Adds a class that is no record, with the code that writes and reads it. For a
    * Protobuf message: {@code addValue(7, Order.class, Order::toByteArray, Order::parseFrom)}.
    *
    * <p>Any thread may call the two functions, which must not block. Equal values must have equal
    * bytes in every JVM, and each later release of the application must parse them. The bytes of a
    * request come from a client: if the parser throws there, the request is rejected.
+   *
+   * <p>Commands wait while a snapshot writes these values, unless the class is known to be
+   * immutable: a Protobuf message, or a class whose fields are all final and immutable.
    *
    * @throws IllegalArgumentException as {@link #add}, and for a class that needs no such code
    */

@@ -85,7 +85,11 @@ final class ValueEncoder extends SnapshotEncoder {
   void shareable(Object value, ValueCodec codec) {
     int tag = tag(value);
     if (tag != ExactEncoder.EARLIER_VALUE) {
-      codec.writer().accept(this, value);
+      if (value instanceof Draft.Encoded earlier) {
+        earlier.writeTo(this);
+      } else {
+        codec.writer().accept(this, value);
+      }
       ended(value, tag);
     }
   }

@@ -1,13 +1,11 @@
 package io.synod.typed;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,18 +33,15 @@ final class Views {
     if (candidates.isEmpty()) {
       return Optional.empty();
     }
-    List<SortedSet<?>> sorted = mutable.stream().filter(SortedSet.class::isInstance)
-        .<SortedSet<?>>map(SortedSet.class::cast).toList();
     IdentityHashMap<Object, Object> keySets = new IdentityHashMap<>();
     return candidates.stream()
         .filter(one -> one.set instanceof ConcurrentHashMap.KeySetView<?, ?> keys
-            ? mutable.contains(keys.getMap())
-                || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys
-            : isRange(one.set) && showsAny(one.set, sorted))
+            && (mutable.contains(keys.getMap())
+                || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys))
         .findFirst().or(() -> ofEnumSet(mutable)).map(Candidate::where);
   }
 
-  /** The fields of ranges, which come back as whole sets. */
+  /** The fields of ranges. Only a write could tell whether the state has the set that one shows. */
   Stream<String> ranges() {
     return candidates.stream().filter(one -> isRange(one.set)).map(Candidate::where).distinct();
   }
@@ -58,18 +53,6 @@ final class Views {
     }
     return set instanceof ConcurrentSkipListSet<?>
         && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
-  }
-
-  /**
-   * No read tells a view from a copy. So a range counts as showing each whole set that has the very
-   * same objects, and each range that has one of them.
-   */
-  private static boolean showsAny(Set<?> range, List<SortedSet<?>> all) {
-    Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
-    own.addAll(range);
-    return all.stream().filter(set -> set != range && set.getClass() == range.getClass())
-        .anyMatch(set -> isRange(set) ? set.stream().anyMatch(own::contains)
-            : set.stream().filter(own::contains).count() == own.size());
   }
 
   private Optional<Candidate> ofEnumSet(Set<Object> mutable) {

@@ -123,7 +123,7 @@ class DraftTest {
   }
 
   private SnapshotFormat.Writer capture(ReplicatedState state, Lineage lineage) {
-    return format.capture(state, Optional.empty(), BASIC, lineage);
+    return format.capture(state, Optional.empty(), BASIC, lineage, SnapshotEncoder.Orders.KEPT);
   }
 
   private static byte[] finished(SnapshotFormat.Writer draft) throws IOException {

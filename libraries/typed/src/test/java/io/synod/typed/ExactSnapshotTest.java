@@ -26,10 +26,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -180,6 +182,34 @@ class ExactSnapshotTest {
   }
 
   @Test
+  void eachOfManySharedRecordsKeepsItsIdentity() throws IOException {
+    List<Product> products = IntStream.range(0, 100_000).mapToObj(i -> new Product("p")).toList();
+
+    List<Object> things =
+        thingsOf(holding(EXACT, ordersOf(products), ordersOf(products)).snapshot());
+
+    Set<Product> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+    things.forEach(all -> ((List<?>) all).forEach(one -> distinct.add(((Order) one).product)));
+    assertThat(distinct.size()).isEqualTo(products.size());
+  }
+
+  private static List<Order> ordersOf(List<Product> products) {
+    return products.stream().map(product -> new Order(1, product)).toList();
+  }
+
+  @Test
+  void aRangeIsNeverRefusedButWarnedOf() throws IOException {
+    NavigableSet<String> tree = new TreeSet<>(List.of("a", "c"));
+    for (NavigableSet<String> all : List.of(tree, new ConcurrentSkipListSet<>(tree))) {
+      for (int level : List.of(EXACT - 1, EXACT)) {
+        assertThat(thingsOf(holding(level, all, all.headSet("b")).snapshot()))
+            .containsExactly(all, Set.of("a"));
+      }
+    }
+    assertThat(warnings).singleElement().asString().contains("Shop.things", "no longer follows");
+  }
+
+  @Test
   void aLongTextOfAnEarlierFormatIsRestoredOnce() throws IOException {
     Product product = new Product("x".repeat(100_000));
 
@@ -280,7 +310,8 @@ class ExactSnapshotTest {
     Shop initial = new Shop(List.of(cache, Set.of("a"), new HashSet<>(), new TreeMap<>()),
         new TreeSet<>(), Table.empty());
 
-    assertThat(new Replica<>(types, initial).machine().state().things).hasSize(4);
+    TypedStateMachine<Shop> machine = new Replica<>(types, initial).machine();
+    machine.acceptOrigin(machine.describeOrigin().orElseThrow());
 
     assertThat(warnings).satisfiesExactly(
         first -> assertThat(first).contains("Shop.things", cache.getClass().getName()),

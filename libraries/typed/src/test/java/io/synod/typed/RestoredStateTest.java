@@ -19,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -201,14 +200,9 @@ class RestoredStateTest {
   }
 
   static Stream<Arguments> views() {
-    TreeSet<String> tree = new TreeSet<>(List.of("a", "c"));
-    NavigableSet<String> skipping = new ConcurrentSkipListSet<>(tree);
     ConcurrentHashMap<String, Boolean> map = new ConcurrentHashMap<>();
     Set<Colour> colours = EnumSet.of(Colour.RED);
-    return Stream.of(Arguments.of(tree, tree.headSet("b")),
-        Arguments.of(tree, tree.descendingSet()),
-        Arguments.of(tree.tailSet("b"), Collections.unmodifiableSet(tree.tailSet("a"))),
-        Arguments.of(skipping, skipping.tailSet("b")), Arguments.of(map, map.keySet(true)),
+    return Stream.of(Arguments.of(map, map.keySet(true)),
         Arguments.of(colours, Collections.unmodifiableSet(colours)));
   }
 

@@ -16,6 +16,7 @@ class TypedDocumentTest {
     CompiledExamples.assertAllOf(DOCUMENT);
     CompiledExamples.assertAllOf(DOCUMENT.resolveSibling("testing.md"));
     CompiledExamples.assertAllOf(DOCUMENT.resolveSibling("goals.md"));
+    CompiledExamples.assertAllOf(DOCUMENT.resolveSibling("values.md"));
   }
 
   @Test

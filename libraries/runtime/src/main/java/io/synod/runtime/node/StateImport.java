@@ -1,7 +1,10 @@
 package io.synod.runtime.node;
 
+import io.synod.api.format.Feature;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.replication.Importable;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
@@ -10,6 +13,7 @@ import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.files.OsDisk;
+import io.synod.node.InHost;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.limits.ReplicationSettings;
@@ -27,6 +31,7 @@ import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.security.SafeLog;
 import io.synod.serving.gateway.ClientGateway;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -104,8 +109,24 @@ final class StateImport {
   /** Writes a store whose first snapshot is that of this machine. */
   static void write(NodeConfig config, LogNode.Composer layers, StateMachine filled)
       throws StorageException {
-    BackupRestorer.write(
-        config, layers, filled, SnapshotThread::placeOf, state -> state.replayNothing().last());
+    BackupRestorer.write(config, layers, filled, SnapshotThread::placeOf, state -> {
+      InstanceId last = state.replayNothing().last();
+      prepare(filled, layers.inHost().map(InHost::level).orElse(Feature.HIGHEST_LEVEL));
+      return last;
+    });
+  }
+
+  /** A decorator need not forward {@code extras()}, so each machine inside is asked, too. */
+  private static void prepare(StateMachine filled, int level) throws StorageException {
+    try {
+      for (StateMachine one : new HiddenMethods(filled).all()) {
+        if (one.extras() instanceof Importable importable) {
+          importable.prepareImport(level);
+        }
+      }
+    } catch (IOException e) {
+      throw new StorageException("nothing was imported: " + e.getMessage(), e);
+    }
   }
 
   static StateMachine load(Callable<? extends StateMachine> filled)

@@ -153,6 +153,11 @@ public final class HiddenMethods {
     return values.stream();
   }
 
+  /** The outermost machine and all inside of it, in any order. */
+  public List<StateMachine> all() {
+    return List.copyOf(seen);
+  }
+
   /** The classes inside all decorators, with commas between them. */
   public String innermost() {
     return innermost.stream().map(HiddenMethods::nameOf).distinct().sorted()
