@@ -166,6 +166,8 @@
     <protobuf.version>4.37.1</protobuf.version>
     <kotlin.version>2.5.0</kotlin.version>
     <awaitility.version>4.4.1</awaitility.version>
+    <!-- Measures the heap that restored values take, in tests. -->
+    <jol.version>0.17</jol.version>
     <!-- Layer order and purity rules as tests. -->
     <archunit.version>1.5.1</archunit.version>
     <!-- Finds the names of JSON fields in byte code, to compare them with earlier releases. -->
@@ -329,6 +331,7 @@
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${bytebuddy.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><version>${jol.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>

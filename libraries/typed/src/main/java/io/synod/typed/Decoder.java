@@ -19,6 +19,7 @@ class Decoder extends Input {
   private static final int LONGEST_MARK = 5;
   private static final int GROWTH = 8;
   private static final int FEW = 10;
+  private static final int PARTS = 4093; // a prime, because the hashes of dates have gaps
 
   private final Kryo kryo;
   /** A command among the bytes is from a log of this format. */
@@ -30,6 +31,7 @@ class Decoder extends Input {
   private boolean hasLeftOut;
   /** The last one. A value is complete if this has not changed while it was read. */
   private Unknown unknown;
+  private Object[] parts;
 
   Decoder(Kryo kryo, byte[] bytes) {
     this(kryo, bytes, Repertoire.FULL);
@@ -128,6 +130,14 @@ class Decoder extends Input {
 
   Object shareable(ValueCodec codec) {
     return codec.reader().apply(this);
+  }
+
+  /** An equal part of a recent value, or else this one. */
+  @SuppressWarnings("unchecked") // equal parts have one type
+  final <T> T part(T part) {
+    parts = parts == null ? new Object[PARTS] : parts;
+    int place = Math.floorMod(part.hashCode(), PARTS);
+    return (T) (part.equals(parts[place]) ? parts[place] : (parts[place] = part));
   }
 
   byte[] array() {

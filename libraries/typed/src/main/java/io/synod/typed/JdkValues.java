@@ -26,6 +26,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -53,8 +54,10 @@ final class JdkValues {
     byText(URI.class, URI::toString, URI::create);
     byText(Locale.class, JdkValues::tagOf, Locale::forLanguageTag);
     byText(Currency.class, Currency::getCurrencyCode, Currency::getInstance);
-    add(BigInteger.class, BigInteger.ZERO,
-        (out, number) -> out.block(number.toByteArray()), in -> new BigInteger(in.block()));
+    add(BigInteger.class, BigInteger.ZERO, (out, number) -> out.block(number.toByteArray()), in -> {
+      BigInteger number = new BigInteger(in.block()); // valueOf has constants for small ones
+      return number.bitLength() < Byte.SIZE ? BigInteger.valueOf(number.longValue()) : number;
+    });
     add(OptionalInt.class, OptionalInt.empty(), (out, number) -> {
       out.writeBoolean(number.isPresent());
       number.ifPresent(out::writeInt);
@@ -67,6 +70,14 @@ final class JdkValues {
       out.writeBoolean(number.isPresent());
       number.ifPresent(out::writeDouble);
     }, in -> in.readBoolean() ? OptionalDouble.of(in.readDouble()) : OptionalDouble.empty());
+    sharing(LocalDateTime.class, JdkValues::shared);
+    sharing(OffsetTime.class, (in, at) -> OffsetTime.of(in.part(at.toLocalTime()), at.getOffset()));
+    sharing(OffsetDateTime.class,
+        (in, at) -> OffsetDateTime.of(shared(in, at.toLocalDateTime()), at.getOffset()));
+    sharing(ZoneId.class, Decoder::part);
+    sharing(ZonedDateTime.class, (in, at) -> ZonedDateTime.ofLocal(
+        shared(in, at.toLocalDateTime()), in.part(at.getZone()), at.getOffset()));
+    sharing(URI.class, JdkValues::shared);
   }
 
   /** Always in the same order. They have no state, so all threads may use them. */
@@ -94,12 +105,37 @@ final class JdkValues {
     });
   }
 
+  /**
+   * Values that commands derive from one another share a day, a zone or a host. Without that, a
+   * restored state would need several times the heap. Only snapshots come from a stream.
+   */
+  private <T> void sharing(Class<T> type, BiFunction<Decoder, T, T> rebuild) {
+    ValueCodec plain = codecs.get(type);
+    add(type, null, plain.writer()::accept, in -> {
+      T value = type.cast(plain.reader().apply(in));
+      return in.getInputStream() == null ? value : rebuild.apply(in, value);
+    });
+  }
+
+  private static LocalDateTime shared(Decoder in, LocalDateTime at) {
+    return LocalDateTime.of(in.part(at.toLocalDate()), in.part(at.toLocalTime()));
+  }
+
+  /** {@code equals} ignores the case of a host, and {@code resolve} may change a path. */
+  private static URI shared(Decoder in, URI uri) {
+    URI root = in.part(uri.resolve("/"));
+    URI again = root.resolve(root.relativize(uri));
+    return again.toString().equals(uri.toString())
+        && Objects.equals(again.getRawAuthority(), uri.getRawAuthority()) ? again : uri;
+  }
+
   private static String tagOf(Locale locale) {
-    if (!Locale.forLanguageTag(locale.toLanguageTag()).equals(locale)) {
+    String tag = ((Locale) locale.clone()).toLanguageTag(); // or that of the state keeps the text
+    if (!Locale.forLanguageTag(tag).equals(locale)) {
       throw new IllegalArgumentException(
           "the locale " + locale + " has no language tag: make it with Locale.forLanguageTag");
     }
-    return locale.toLanguageTag();
+    return tag;
   }
 
   private <T> void add(

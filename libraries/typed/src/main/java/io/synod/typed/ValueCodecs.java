@@ -252,7 +252,10 @@ final class ValueCodecs {
 
   private static BigDecimal readDecimal(Decoder in) {
     int scale = checkScale(in.readVarInt(false));
-    return new BigDecimal(new BigInteger(in.block()), scale);
+    BigInteger digits = new BigInteger(in.block());
+    // The constructor would keep the BigInteger, which more than doubles the size.
+    return digits.bitLength() < Long.SIZE
+        ? BigDecimal.valueOf(digits.longValue(), scale) : new BigDecimal(digits, scale);
   }
 
   private static int checkScale(int scale) {
