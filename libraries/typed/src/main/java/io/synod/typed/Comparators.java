@@ -18,6 +18,15 @@ final class Comparators {
     return OF_JDK.contains(order) || order instanceof Record || order instanceof Enum<?>;
   }
 
+  static String whyNot(Comparator<?> order) {
+    Class<?> type = order.getClass();
+    return "has a " + (type.isSynthetic() ? "lambda" : type.getName()) + " as its comparator,"
+        + " which cannot be stored: " + (type.getName().endsWith("NaturalOrdering") // of Guava
+            ? "add the elements to a new TreeSet or TreeMap without a comparator, or with"
+                + " Comparator.reverseOrder()"
+            : "let an enum or a record implement Comparator, and add it to Types");
+  }
+
   static void write(Encoder out, Comparator<?> order) {
     int number = OF_JDK.indexOf(order) + 1;
     out.writeByte(number);

@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,15 @@ class DraftEncoder extends SnapshotEncoder {
     writeByte(REFERENCE);
     gap(new Draft.Reference(number), null);
     writeVarInt(number, true);
+  }
+
+  /** Only a snapshot can name the class, because replicas compare the refusals of results. */
+  @Override
+  void order(Comparator<?> comparator) {
+    if (comparator != null && !Comparators.canWrite(comparator)) {
+      throw refusal(Comparators.whyNot(comparator));
+    }
+    super.order(comparator);
   }
 
   @Override

@@ -7,8 +7,11 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * What a restore makes of the read-only collections of Guava and Kotlin. Unlike that of a wrapper,
@@ -22,6 +25,17 @@ final class ReadOnly {
     return filled instanceof Map<?, ?> map ? new Entries(Collections.unmodifiableMap(map))
         : filled instanceof Set<?> set ? new Elements(Collections.unmodifiableSet(set))
         : new Sequence((List<?>) filled);
+  }
+
+  /** A warning if it is more than a list, set or map. {@code type} may be that of its stand-in. */
+  static Optional<String> loss(Object value, Class<?> type) {
+    String name = type.getName();
+    // ImmutableMap.of makes a BiMap of a single entry.
+    boolean isMore = name.contains("Sorted") || name.contains("Multiset") && !(value instanceof Set)
+        || name.contains("BiMap") && value instanceof Map<?, ?> map && map.size() > 1;
+    return !isMore ? Optional.empty() : Optional.of("has a " + name.replace("$SerializedForm", "")
+        + ", which comes back as a " + (value instanceof SortedSet || value instanceof SortedMap
+            ? "modifiable TreeSet or TreeMap" : "plain list, set or map") + ": use one of these");
   }
 
   private static final class Sequence extends AbstractList<Object> implements RandomAccess {

@@ -29,7 +29,7 @@ class SnapshotEncoder extends Encoder {
   static final int CONTAINER = 2;
 
   private final int active;
-  private final Wrappers wrappers = new Wrappers();
+  private final Wrappers wrappers = new Wrappers(this::changed);
   private final Views views = new Views();
   /** Null until it is needed. */
   private HashTables hashTables;
@@ -261,6 +261,9 @@ class SnapshotEncoder extends Encoder {
         "has the class " + value.getClass().getName() + ", which a snapshot cannot restore: copy it"
             + " into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
     Container row = stored(own, value, declared);
+    if (own == Container.OF_LIBRARY) {
+      ReadOnly.loss(value, value.getClass()).ifPresent(this::changed);
+    }
     boolean mutable = own.access() == Container.Access.MODIFIABLE;
     // All empty results of List.of are one object, but each must become a list of its own.
     boolean unshared = !mutable && isImport();

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -39,6 +40,16 @@ final class Wrappers {
   };
 
   private final SerialForm serial = new SerialForm();
+  private final Consumer<String> changes;
+
+  Wrappers() {
+    this(what -> {});
+  }
+
+  /** {@code changes} is told what {@link #open} cannot keep. */
+  Wrappers(Consumer<String> changes) {
+    this.changes = changes;
+  }
 
   /** The interface of a wrapper. The first that fits counts; snapshots contain the positions. */
   @SuppressWarnings({"ImmutableEnumChecker", "unchecked"}) // no state, and elements of any type
@@ -154,6 +165,10 @@ final class Wrappers {
     boolean isChecked = found.layers().contains(Container.CHECKED);
     if (isReal(found.inner())) {
       return new Opened(found.inner(), row, false, isChecked);
+    }
+    boolean isSorted = value instanceof SortedSet<?> || value instanceof SortedMap<?, ?>;
+    if (row != Container.UNMODIFIABLE || !isSorted) {
+      ReadOnly.loss(value, found.inner().getClass()).ifPresent(changes);
     }
     return switch (found.inner().getClass().getName()) {
       case OF -> new Opened(readOnlyCopy(value), row, true, isChecked);
