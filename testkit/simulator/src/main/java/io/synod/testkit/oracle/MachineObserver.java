@@ -24,6 +24,9 @@ public interface MachineObserver {
    */
   default void replayed(NodeRun run, Point at, long from, Hashes hashes) {}
 
+  /** That second instance has answered a command or a query, as the replica itself has. */
+  default void answeredAgain(NodeRun run, Point at, long from, Answers answers) {}
+
   /** A replica has answered a query. */
   default void answered(NodeRun run, Point at, AnsweredQuery query) {}
 
@@ -47,6 +50,9 @@ public interface MachineObserver {
       return expected != found;
     }
   }
+
+  /** Two answers to a request that must be equal. */
+  record Answers(byte[] request, byte[] expected, byte[] found) {}
 
   /** A query with the log time of the last command, the estimated current time and the answer. */
   record AnsweredQuery(long timeMillis, long nowMillis, byte[] query, byte[] answer) {}

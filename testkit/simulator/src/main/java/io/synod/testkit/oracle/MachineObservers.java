@@ -17,8 +17,8 @@ public record MachineObservers(List<MachineObserver> all) implements MachineObse
       ViolationReporter reporter, Supplier<? extends StateMachine> model) {
     return new MachineObservers(List.of(
         new SameResult(reporter), new QueryChangesNothing(reporter),
-        new SnapshotEquivalence(reporter), new StateByInstance(reporter),
-        new SequentialModel(reporter, model)));
+        new StateByInstance(reporter), new SequentialModel(reporter, model),
+        new SnapshotEquivalence(reporter)));
   }
 
   @Override
@@ -34,6 +34,11 @@ public record MachineObservers(List<MachineObserver> all) implements MachineObse
   @Override
   public void replayed(NodeRun run, Point at, long from, Hashes hashes) {
     all.forEach(each -> each.replayed(run, at, from, hashes));
+  }
+
+  @Override
+  public void answeredAgain(NodeRun run, Point at, long from, Answers answers) {
+    all.forEach(each -> each.answeredAgain(run, at, from, answers));
   }
 
   @Override

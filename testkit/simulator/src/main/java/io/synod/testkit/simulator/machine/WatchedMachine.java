@@ -5,6 +5,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.testkit.oracle.AppliedResult;
 import io.synod.testkit.oracle.MachineObserver;
+import io.synod.testkit.oracle.MachineObserver.Answers;
 import io.synod.testkit.oracle.MachineObserver.Hashes;
 import io.synod.testkit.oracle.MachineObserver.Point;
 import io.synod.testkit.oracle.NodeRun;
@@ -68,7 +69,10 @@ final class WatchedMachine {
     watcher.applied(run, new MachineObserver.AppliedCommand(
         at, context.index(), context.timeMillis(), context.logFormat(), context.tokenFloor(),
         command, result));
-    guarded("apply", at, () -> applied(shadow, context, command));
+    byte[] again = guarded("apply", at, () -> applied(shadow, context, command)).bytes();
+    if (shadowFrom > 0) {
+      watcher.answeredAgain(run, at, shadowFrom, new Answers(command, result, again));
+    }
     if (at.number() % ((long) COMMANDS_PER_HASH * application.sampling()) == 0) {
       hash(at);
       renewShadow(at);
@@ -110,16 +114,24 @@ final class WatchedMachine {
   byte[] query(StateMachine.Context context, Point at, byte[] query) {
     boolean compare = isSampled(++queries);
     long before = compare ? state(machine, at) : 0;
-    byte[] answer = guarded(
-        "query", at, () -> machine.query(context, ByteBuffer.wrap(query.clone())));
-    if (answer == null) {
-      throw new MachineFailure("query at " + at, new IllegalStateException("it returned null"));
-    }
+    byte[] answer = answerOf(machine, context, at, query);
     if (compare) {
       watcher.queried(run, at, new Hashes(before, state(machine, at)));
     }
     watcher.answered(run, at, new MachineObserver.AnsweredQuery(
         context.timeMillis(), context.nowMillis(), query, answer.clone()));
+    if (compare && shadowFrom > 0) {
+      watcher.answeredAgain(
+          run, at, shadowFrom, new Answers(query, answer, answerOf(shadow, context, at, query)));
+    }
+    return answer;
+  }
+
+  private byte[] answerOf(StateMachine of, StateMachine.Context context, Point at, byte[] query) {
+    byte[] answer = guarded("query", at, () -> of.query(context, ByteBuffer.wrap(query.clone())));
+    if (answer == null) {
+      throw new MachineFailure("query at " + at, new IllegalStateException("it returned null"));
+    }
     return answer;
   }
 
