@@ -3,6 +3,7 @@ package io.synod.runtime;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.check.MemoryNeeds;
 import java.io.InterruptedIOException;
 import java.net.URL;
 import java.nio.channels.ClosedChannelException;
@@ -59,7 +60,8 @@ final class StartFailures {
       Optional<String> advice = causes(e).filter(LinkageError.class::isInstance)
           .map(LinkageError.class::cast).flatMap(error -> LIBRARIES.stream()
               .filter(library -> library.isNamedBy(error)).map(library -> library.advice(error)))
-          .findFirst();
+          .findFirst()
+          .or(() -> causes(e).flatMap(cause -> MemoryNeeds.advice(cause).stream()).findFirst());
       if (advice.isPresent()) {
         throw new IllegalStateException(advice.get(), e);
       }

@@ -84,6 +84,11 @@ public record HostContext(
       return false;
     }
 
+    /** Says if the configuration has a limit that the memory of this process cannot bear. */
+    default Optional<String> lackOfMemory() {
+      return Optional.empty();
+    }
+
     /** As {@code Transport.nameClash}. */
     default Optional<NameClash> nameClash(NodeId host) {
       return Optional.empty();

@@ -167,7 +167,7 @@ public final class HostCore {
         : context.environment().isDamaged() ? Condition.Extent.DAMAGED : Condition.Extent.LISTED;
     Health own = new Health(ownProblems().stream().findFirst().or(() -> full),
         context.environment().lostFiles().or(disk::warning)
-            .or(context.environment().room()::warning));
+            .or(context.environment().room()::warning).or(context.environment()::lackOfMemory));
     peers.condition(selfCheck.condition(own, extent, peers.liveness()));
   }
 

@@ -20,6 +20,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.config.check.MemoryNeeds;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.wiring.HostAssembly;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -67,6 +68,7 @@ final class GroupConfigs {
     this.host = host;
     this.inherited = new InheritedKeys(host.config());
     this.keys = new VariantKeys(host.catalog());
+    warned.addAll(MemoryNeeds.ofThisProcess().warnings(host.config())); // the host has said these
   }
 
   HostedNode.Composition of(GroupEntry group, Copy copy) throws InvalidConfigurationException {
@@ -116,6 +118,8 @@ final class GroupConfigs {
           host.factory(template.assembly().with(config)), era -> keys.in(era, template.variant())));
       inherited.ignoredBy(template.variant(), host.named(Map.of())).stream().filter(warned::add)
           .forEach(line -> LOG.warn("[{}] {}", like.node(), line));
+      MemoryNeeds.ofThisProcess().warnings(config).stream().filter(warned::add).forEach(
+          line -> LOG.warn("[{}] for groups of {}, {}", like.node(), like.variant().name(), line));
     }
     return shared.get(Map.entry(shape, source));
   }

@@ -40,6 +40,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.config.check.MemoryNeeds;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
@@ -84,6 +85,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   private final NodeConfig config;
   private final HostInputs inputs;
+  private final Optional<String> lackOfMemory;
   private final Clock clock = new SystemClock();
   private final LoopTimers timers = new LoopTimers(clock);
   private final EventLoop loop;
@@ -109,6 +111,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       throws StorageException {
     this.config = config;
     this.inputs = inputs;
+    this.lackOfMemory = MemoryNeeds.ofThisProcess().warnings(config).stream().findFirst();
     this.client = new HostClient(config, address, inputs.executor());
     this.loop = new EventLoop("synod-" + config.node(), timers, 0);
     this.store =
@@ -149,6 +152,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     PeerAddress address = HostChecks.address(config);
     config.warnings().forEach(LOG::warn);
     new InheritedKeys(config).warnings().forEach(LOG::warn);
+    MemoryNeeds.ofThisProcess().warnings(config).forEach(LOG::warn);
     HostStore.refuseIfRetired(config); // its successor may have its port
     NodeStarter.warmUp();
     HostProcess host = new HostProcess(config, inputs, address, ListenAddress.free(config));
@@ -230,7 +234,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     if (cause instanceof HostStoppedException || cause instanceof StorageException) {
       LOG.error("[{}] stopped: {}", config.node(), cause.getMessage());
     } else {
-      LOG.error("[{}] stopped: {}", config.node(), cause.toString(), cause);
+      LOG.error("[{}] stopped: {}", config.node(),
+          MemoryNeeds.advice(cause).orElseGet(cause::toString), cause);
     }
   }
 
@@ -307,6 +312,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public Optional<String> lostFiles() {
     return store.warning();
+  }
+
+  @Override
+  public Optional<String> lackOfMemory() {
+    return lackOfMemory;
   }
 
   @Override

@@ -36,6 +36,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.check.FrameLimit;
+import io.synod.runtime.config.check.MemoryNeeds;
 import io.synod.runtime.config.check.SwapWarnings;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.HiddenMethods;
@@ -237,6 +238,8 @@ final class LogNode implements NodeKind<Node> {
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
     if (inHost.isEmpty()) {
+      MemoryNeeds.ofThisProcess().warnings(config)
+          .forEach(text -> concerns.warning(() -> Optional.of(text), "", Long.MAX_VALUE));
       StoreGuard.of(storage())
           .ifPresent(guard -> concerns.warning(guard::warning, "files", Long.MAX_VALUE));
     }

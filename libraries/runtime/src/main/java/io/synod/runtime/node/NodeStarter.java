@@ -9,6 +9,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.check.MemoryNeeds;
 import io.synod.runtime.node.backup.NewClusterFounder;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.ListenAddress;
@@ -85,6 +86,7 @@ public final class NodeStarter {
   private static <N> Starting<N> start(NodeConfig config, Optional<Executor> callers,
       Executor handOver, NodeKind.Factory<N> factory) throws StorageException, TransportException {
     config.warnings().forEach(LOG::warn);
+    MemoryNeeds.ofThisProcess().warnings(config).forEach(LOG::warn);
     CertificateWatch certificate = new CertificateWatch(config);
     MachineThread machine = new MachineThread("synod-" + config.node() + "-machine");
     NodeThreads threads = NodeThreads.of(config, callers, machine, handOver);

@@ -4,6 +4,7 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
+import io.synod.runtime.config.check.MemoryNeeds;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.security.SafeLog;
@@ -170,7 +171,7 @@ final class Shutdown {
   private static String reason(Throwable cause) {
     return cause instanceof StorageException || cause instanceof StoreRefusedException
         || cause instanceof ApplyFailedException
-        ? cause.getMessage() : cause.toString();
+        ? cause.getMessage() : MemoryNeeds.advice(cause).orElseGet(cause::toString);
   }
 
   /**

@@ -111,6 +111,11 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   }
 
   @Override
+  public Optional<String> lackOfMemory() {
+    return inner.lackOfMemory();
+  }
+
+  @Override
   public boolean isDamaged() {
     return inner.isDamaged();
   }
