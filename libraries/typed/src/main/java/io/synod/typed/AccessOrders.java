@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
@@ -18,11 +17,6 @@ final class AccessOrders {
 
   private final Map<Key, Boolean> known = new ConcurrentHashMap<>();
   private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
-
-  /** Those of the application whose types that Kryo has. */
-  static AccessOrders of(Kryo kryo) {
-    return ((Codec.OfApplication) kryo).accessOrders();
-  }
 
   boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
     if (map.size() < LARGE) {

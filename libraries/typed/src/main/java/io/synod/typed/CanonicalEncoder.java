@@ -1,7 +1,7 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import io.synod.api.format.QuickHash;
+import io.synod.api.storage.ContentHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -10,23 +10,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Writes the same bytes for equal values: the entries of sets and maps in the order of their bytes.
  * Nothing reads them back.
  */
-class CanonicalEncoder extends Encoder {
+final class CanonicalEncoder extends Encoder {
   /** Rises when the bytes for a value change. */
   static final int FORM = 1;
+  /** The same for the bytes with hashes. It is above the form that earlier releases compare. */
+  static final int HASHED_FORM = 4;
+  private static final int LARGE = 64;
 
+  /** With hashes: one for each field of the state, with the orders that the bytes do not show. */
+  final List<ContentHash.Part> parts = new ArrayList<>();
+  private final Lineage lineage;
+  private final boolean hashes;
+  private Object ownField;
   private boolean hidesOrder;
-  private Predicate<Object> comparesOrder = any -> false;
   private boolean isNextOrdered;
   private long orders;
 
-  CanonicalEncoder(Kryo kryo) {
+  CanonicalEncoder(AppKryo kryo) {
+    this(kryo, Lineage.EARLIER, false);
+  }
+
+  /**
+   * For what replicas compare.
+   *
+   * @param lineage tells which orders of sets and maps are equal at all replicas
+   * @param hashes whether to write only a hash of a large collection, which then needs no sorting
+   */
+  CanonicalEncoder(AppKryo kryo, Lineage lineage, boolean hashes) {
     super(kryo);
+    this.lineage = lineage;
+    this.hashes = hashes;
   }
 
   @Override
@@ -47,38 +65,22 @@ class CanonicalEncoder extends Encoder {
     }
   }
 
-  /** Hashes the orders of these sets and maps, besides the bytes. */
-  final void compareOrderOf(Predicate<Object> containers) {
-    comparesOrder = containers;
-  }
-
-  /** The hash of the orders since the last call. */
-  final long takeOrders() {
-    long taken = orders;
+  @Override
+  void field(RecordField field, Object value) {
+    if (!hashes || lineage == Lineage.EARLIER || kryo.getDepth() != Codec.DEPTH_OF_STATE) {
+      super.field(field, value);
+      return;
+    }
+    ownField = value;
+    int start = position();
+    super.field(field, value);
+    parts.add(new ContentHash.Part(field.name(), QuickHash.of(buffer, start, position), orders));
     orders = 0;
-    return taken;
   }
 
-  @Override
-  void elements(Collection<?> elements, ValueCodec element) {
-    isNextOrdered = elements instanceof Set<?> && elements.size() > 1
-        && comparesOrder.test(elements);
-    super.elements(elements, element);
-  }
-
-  @Override
-  void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    isNextOrdered = map.size() > 1 && comparesOrder.test(map);
-    super.entries(map, key, value);
-  }
-
-  /** Whether the order counts of the entries that {@link #each} has got. Ask before they begin. */
-  final boolean isOrdered() {
-    return isNextOrdered;
-  }
-
-  final void addOrder(long hash) {
-    orders += hash;
+  /** The hash of the compared orders that are in no part. */
+  long orders() {
+    return orders;
   }
 
   /** Whether the value has a set or map whose order these bytes do not show. */
@@ -87,33 +89,56 @@ class CanonicalEncoder extends Encoder {
   }
 
   @Override
+  void elements(Collection<?> elements, ValueCodec element) {
+    isNextOrdered = elements instanceof Set<?> && elements.size() > 1 && comparesOrder(elements);
+    super.elements(elements, element);
+  }
+
+  @Override
+  void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
+    isNextOrdered = map.size() > 1 && comparesOrder(map);
+    super.entries(map, key, value);
+  }
+
+  private boolean comparesOrder(Object container) {
+    return (lineage == Lineage.EXACT || container == ownField)
+        && kryo.wrappers.hasChosenOrder(container);
+  }
+
+  @Override
   <T> void each(Collection<T> entries, Consumer<T> writer) {
-    if (!(entries instanceof Set<?>)) {
+    boolean isHashed = hashes && entries.size() >= LARGE;
+    if (!isHashed && !(entries instanceof Set<?>)) {
       super.each(entries, writer);
       return;
     }
     hidesOrder |= entries.size() > 1;
-    boolean isOrdered = isOrdered();
+    boolean isOrdered = isNextOrdered; // an entry may have collections, too
     writeVarInt(entries.size(), true);
-    int start = position();
-    List<byte[]> each = new ArrayList<>();
+    int start = position;
+    List<byte[]> copies = new ArrayList<>();
+    long sequence = 0;
+    long sum = 0;
     for (T entry : entries) {
       writer.accept(entry);
-      copying(position() - start);
-      each.add(Arrays.copyOfRange(getBuffer(), start, position()));
-      setPosition(start);
+      if (isHashed || isOrdered) {
+        long one = QuickHash.of(buffer, start, position);
+        sequence = QuickHash.append(sequence, one);
+        sum += one;
+      }
+      if (!isHashed) {
+        claim(Draft.OBJECT_BYTES + position - start);
+        copies.add(Arrays.copyOfRange(buffer, start, position));
+      }
+      position = start;
     }
-    if (isOrdered) {
-      addOrder(each.stream().mapToLong(QuickHash::of).reduce(0, QuickHash::append));
+    orders += isOrdered ? sequence : 0;
+    if (isHashed) {
+      writeLong(entries instanceof Set<?> ? sum : sequence);
+    } else {
+      copies.sort(Arrays::compare);
+      copies.forEach(this::writeBytes);
+      claim(start - position - copies.size() * Draft.OBJECT_BYTES);
     }
-    each.sort(Arrays::compare);
-    each.forEach(this::writeBytes);
-    dropped(each.size(), position() - start);
   }
-
-  /** An entry of so many bytes is about to be copied for sorting. */
-  void copying(int bytes) {}
-
-  /** So many of these copies, with so many bytes in all, are no longer needed. */
-  void dropped(int copies, int bytes) {}
 }

@@ -1,11 +1,8 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
-import com.esotericsoftware.kryo.kryo5.Registration;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
-import com.esotericsoftware.kryo.kryo5.util.DefaultClassResolver;
 import io.synod.api.format.Feature;
 import io.synod.api.message.KnownError;
 import io.synod.typed.commit.Extensions;
@@ -59,7 +56,7 @@ final class Codec {
   /** Followed by a reason, so earlier releases read it like the one before. */
   private static final byte HELD_BACK = 3;
 
-  private final Kryo kryo;
+  private final AppKryo kryo;
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
   private final ValueCodecs values;
   /** Copying a few bytes is cheaper than a new decoder, and than pointing one at other bytes. */
@@ -67,40 +64,6 @@ final class Codec {
   /** Kept for its buffer. */
   private final Encoder encoder;
   private final ComparedEncoder compared;
-
-  /** The Kryo of every encoder and decoder. */
-  static final class OfApplication extends Kryo {
-    private final AccessOrders accessOrders;
-    private final Immutables immutables;
-
-    private OfApplication(Types<?> types) {
-      super(new NumbersOnly(), null);
-      this.accessOrders = types.accessOrders();
-      this.immutables = new Immutables(types.ownValues().keySet());
-    }
-
-    Immutables immutables() {
-      return immutables;
-    }
-
-    AccessOrders accessOrders() {
-      return accessOrders;
-    }
-
-    @Override
-    @SuppressWarnings("rawtypes") // as declared by Kryo
-    protected String unregisteredClassMessage(Class type) {
-      return ValueCodecs.withoutNumber(type);
-    }
-  }
-
-  /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
-  private static final class NumbersOnly extends DefaultClassResolver {
-    @Override
-    protected Registration readName(Input input) {
-      throw new KryoException("a class by name");
-    }
-  }
 
   /** The command was applied, but its result could not be encoded. */
   static final class ResultNotEncodedException extends RuntimeException {
@@ -113,7 +76,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    kryo = new OfApplication(types);
+    kryo = new AppKryo(types);
     ofFewBytes = new Decoder(kryo, new byte[FEW_BYTES]);
     encoder = new Encoder(kryo);
     compared = new ComparedEncoder(kryo);
@@ -162,18 +125,18 @@ final class Codec {
   }
 
   /** For encoders and decoders of a whole state. */
-  Kryo forState() {
+  AppKryo forState() {
     return forState(0);
   }
 
   /** The same for a part that lies inside of so many records. */
-  Kryo forState(int depth) {
+  AppKryo forState(int depth) {
     kryo.setMaxDepth(MAX_DEPTH - depth);
     return kryo;
   }
 
   /** A snapshot limits the depth of its outline, and that of each value in it. */
-  Kryo forRestore() {
+  AppKryo forRestore() {
     kryo.setMaxDepth(2 * MAX_DEPTH);
     return kryo;
   }

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -12,20 +11,19 @@ import java.util.function.Supplier;
 
 /**
  * Writes results and events, whose bytes replicas compare. So they show neither the order of a hash
- * table, nor whether a collection has been restored, which takes off its wrappers.
+ * table, nor whether a collection has been restored, which takes off its kryo.wrappers.
  */
 final class ComparedEncoder extends Encoder {
-  private final Wrappers wrappers = new Wrappers();
   private boolean showsOrder;
   private boolean sortsAll;
 
-  ComparedEncoder(Kryo kryo) {
+  ComparedEncoder(AppKryo kryo) {
     super(kryo);
   }
 
   @Override
   boolean sorts(Object container) {
-    Wrappers.Order order = wrappers.orderOf(container);
+    Wrappers.Order order = kryo.wrappers.orderOf(container);
     if (order == Wrappers.Order.NONE) {
       return true;
     }
@@ -58,7 +56,7 @@ final class ComparedEncoder extends Encoder {
   /** Here the class of a value chooses its bytes, so it gets the one that a restore gives it. */
   @Override
   void anyObject(Object value) {
-    Object real = wrappers.unwrap(value);
+    Object real = kryo.wrappers.unwrap(value);
     super.anyObject(real instanceof EnumSet<?> set ? new TreeSet<>(set)
         : real instanceof EnumMap<?, ?> map ? new TreeMap<>(map) : real);
   }

@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -71,19 +73,19 @@ enum Container {
   CONCURRENT_QUEUE(CONCURRENT_DEQUE, Access.MODIFIABLE,
       read -> new ConcurrentLinkedQueue<>((Collection<?>) read),
       "concurrent.ConcurrentLinkedQueue"),
-  /** These two need the type of their keys: see {@link EnumContainers}. */
+  /** These two need the type of their keys: see {@link #ofEnum}. */
   ENUM_SET(SORTED_SET, Access.MODIFIABLE, null, "RegularEnumSet", "JumboEnumSet"),
   ENUM_MAP(SORTED_MAP, Access.MODIFIABLE, null, "EnumMap"),
   LIST_OF(LIST, Access.READ_ONLY, read -> List.of(array(read)), "ImmutableCollections$List12",
       "ImmutableCollections$ListN", "ImmutableCollections$SubList"),
   /** It has the classes of {@link #LIST_OF}, but takes null. */
   TO_LIST(LIST, Access.READ_ONLY, read -> ((List<?>) read).stream().toList()),
-  SET_OF(UNORDERED_SET, Access.READ_ONLY, read -> OrderedOf.set((Set<?>) read),
+  SET_OF(UNORDERED_SET, Access.READ_ONLY, read -> ReadOnly.setOf((Collection<?>) read),
       "ImmutableCollections$Set12", "ImmutableCollections$SetN",
-      "/io.synod.typed.OrderedOf$Elements"),
-  MAP_OF(UNORDERED_MAP, Access.READ_ONLY, read -> OrderedOf.map((Map<?, ?>) read),
+      "/io.synod.typed.ReadOnly$Elements"),
+  MAP_OF(UNORDERED_MAP, Access.READ_ONLY, read -> ReadOnly.mapOf((Map<?, ?>) read),
       "ImmutableCollections$Map1", "ImmutableCollections$MapN",
-      "/io.synod.typed.OrderedOf$Entries"),
+      "/io.synod.typed.ReadOnly$Entries"),
   EMPTY_LIST(LIST, Access.READ_ONLY, read -> Collections.emptyList(), "Collections$EmptyList"),
   EMPTY_SET(SET, Access.READ_ONLY, read -> Collections.emptySet(), "Collections$EmptySet"),
   EMPTY_MAP(MAP, Access.READ_ONLY, read -> Collections.emptyMap(), "Collections$EmptyMap"),
@@ -99,12 +101,12 @@ enum Container {
   /** It comes back without its check. */
   CHECKED(LIST, Access.WRAPPER, null, "Collections$Checked*"),
   /** The next two rows have these classes, too. */
-  OF_LIBRARY(LIST, Access.READ_ONLY, ReadOnly::of, "/com.google.common.collect.Immutable*",
+  OF_LIBRARY(LIST, Access.READ_ONLY, ReadOnly::ofLibrary, "/com.google.common.collect.Immutable*",
       "/kotlin.collections.Empty*", "/kotlin.collections.builders.ListBuilder",
       "/kotlin.collections.builders.SetBuilder", "/kotlin.collections.builders.MapBuilder",
       "ImmutableCollections$*", "/io.synod.typed.ReadOnly$*"),
-  SET_OF_LIBRARY(SET, Access.READ_ONLY, ReadOnly::of),
-  MAP_OF_LIBRARY(MAP, Access.READ_ONLY, ReadOnly::of);
+  SET_OF_LIBRARY(SET, Access.READ_ONLY, ReadOnly::ofLibrary),
+  MAP_OF_LIBRARY(MAP, Access.READ_ONLY, ReadOnly::ofLibrary);
 
   /** What a command can do with it. */
   enum Access { MODIFIABLE, READ_ONLY, WRAPPER }
@@ -168,6 +170,19 @@ enum Container {
     return Collections.nCopies(all.size(), all.isEmpty() ? null : all.get(0));
   }
 
+  /** An {@link EnumSet} or {@link EnumMap} of that enum, with the content of a set or map. */
+  @SuppressWarnings({"unchecked", "rawtypes"}) // the enum is known only at runtime
+  static Object ofEnum(Class type, Object content) {
+    if (content instanceof Map entries) {
+      EnumMap map = new EnumMap(type);
+      map.putAll(entries);
+      return map;
+    }
+    EnumSet set = EnumSet.noneOf(type);
+    set.addAll((Collection) content);
+    return set;
+  }
+
   /** Layouts contain this name. */
   String behaviour() {
     return behaviour;
@@ -208,10 +223,10 @@ enum Container {
     return this == HASH_SET || this == HASH_MAP || this == CONCURRENT_SET || this == CONCURRENT_MAP;
   }
 
-  /** An empty one that can be filled. */
+  /** An empty one to fill. A hash table would need several times the heap of {@code Set.of}. */
   Object create() {
-    return this == SET_OF ? new Appended.Elements<>()
-        : this == MAP_OF ? new Appended.Entries() : factory.get();
+    return this == SET_OF ? new ArrayList<>()
+        : this == MAP_OF ? new Pairs(new ArrayList<>()) : factory.get();
   }
 
   /** One that is sorted by that comparator, and fits wherever this kind could have had one. */

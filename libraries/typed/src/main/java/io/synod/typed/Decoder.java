@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
@@ -21,7 +20,7 @@ class Decoder extends Input {
   private static final int FEW = 10;
   private static final int PARTS = 4093; // a prime, because the hashes of dates have gaps
 
-  private final Kryo kryo;
+  final AppKryo kryo;
   /** A command among the bytes is from a log of this format. */
   private int logFormat = Feature.HIGHEST_LEVEL;
   private Repertoire allowed;
@@ -33,24 +32,20 @@ class Decoder extends Input {
   private Unknown unknown;
   private Object[] parts;
 
-  Decoder(Kryo kryo, byte[] bytes) {
+  Decoder(AppKryo kryo, byte[] bytes) {
     this(kryo, bytes, Repertoire.FULL);
   }
 
-  Decoder(Kryo kryo, byte[] bytes, Repertoire allowed) {
+  Decoder(AppKryo kryo, byte[] bytes, Repertoire allowed) {
     super(bytes);
     this.kryo = kryo;
     this.allowed = allowed;
   }
 
-  Decoder(Kryo kryo, InputStream stream) {
+  Decoder(AppKryo kryo, InputStream stream) {
     super(stream, PIECE_BYTES);
     this.kryo = kryo;
     this.allowed = Repertoire.FULL;
-  }
-
-  final Kryo kryo() {
-    return kryo;
   }
 
   /** Begins again with a copy of these bytes, which must fit into the buffer. */

@@ -1,10 +1,10 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.Map;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -15,9 +15,17 @@ import java.util.function.Consumer;
  * @param version the active version of the application
  * @param outline the body of a snapshot that lacks what is postponed
  * @param gaps where the whole snapshot differs from that
+ * @param copyBytes for an encoder that claims heap: about what a restore of the outline needs
  * @param exact empty below format 4
  */
-record Draft(int version, Chunks outline, Gaps gaps, Optional<Exact> exact) {
+record Draft(int version, Chunks outline, Gaps gaps, long copyBytes, Optional<Exact> exact) {
+  /** A small object: a record, a string, an empty collection, or the note that one was written. */
+  static final long OBJECT_BYTES = 48;
+  /** A place in an array that grows. */
+  static final long PLACE_BYTES = 16;
+  /** The node of a set or map, and its place in a table that grows. */
+  private static final long ENTRY_BYTES = 64;
+
   /** In formats 2 and 3: the number of a shared object, without the postponed ones before it. */
   record Reference(int number) {}
 
@@ -28,25 +36,6 @@ record Draft(int version, Chunks outline, Gaps gaps, Optional<Exact> exact) {
    */
   record Content(int number, Postponed values) {}
 
-  /** The bytes of a mutable value. No record, because {@link SharedValues} looks into those. */
-  static final class Encoded {
-    private final byte[] bytes;
-    private final ValueCodec codec;
-
-    Encoded(byte[] bytes, ValueCodec codec) {
-      this.bytes = bytes;
-      this.codec = codec;
-    }
-
-    void writeTo(Output out) {
-      out.writeBytes(bytes);
-    }
-
-    Object read(Kryo kryo) {
-      return codec.reader().apply(new Decoder(kryo, bytes));
-    }
-  }
-
   /**
    * What only format 4 has.
    *
@@ -55,6 +44,10 @@ record Draft(int version, Chunks outline, Gaps gaps, Optional<Exact> exact) {
    */
   @SuppressWarnings("ArrayRecordComponent") // it is large, and nobody changes or compares it
   record Exact(int[] shared, long heapBytes) {}
+
+  static long bytesOfEntry(Object container) {
+    return container instanceof RandomAccess ? PLACE_BYTES : ENTRY_BYTES;
+  }
 
   /** Writes the outline, and lets {@code filler} write in the place of each gap. */
   void writeTo(Output out, Consumer<Gaps.Cursor> filler) {

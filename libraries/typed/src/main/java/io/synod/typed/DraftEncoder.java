@@ -1,11 +1,11 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -17,8 +17,9 @@ class DraftEncoder extends SnapshotEncoder {
 
   private final Chunks outline = new Chunks();
   private final Gaps gaps = new Gaps();
+  private long entryBytes;
 
-  DraftEncoder(Kryo kryo, int active, Repertoire allowed) {
+  DraftEncoder(AppKryo kryo, int active, Repertoire allowed) {
     super(kryo, active, allowed);
     streamTo(outline);
   }
@@ -26,11 +27,8 @@ class DraftEncoder extends SnapshotEncoder {
   /** When the whole state is written. */
   final Draft draft() {
     flush();
-    return new Draft(active(), outline, gaps, exact());
-  }
-
-  final Immutables immutables() {
-    return ((Codec.OfApplication) kryo()).immutables();
+    return new Draft(active, outline, gaps,
+        outline.size() + entryBytes + (objects + fields) * Draft.OBJECT_BYTES, exact());
   }
 
   Optional<Draft.Exact> exact() {
@@ -72,42 +70,52 @@ class DraftEncoder extends SnapshotEncoder {
     }
   }
 
+  /** Gets only the entries that are not postponed. */
+  @Override
+  final <T> void each(Collection<T> entries, Consumer<T> writer) {
+    if (heap != null) {
+      entryBytes += entries.size() * (Draft.OBJECT_BYTES + Draft.bytesOfEntry(entries));
+    }
+    super.each(entries, writer);
+  }
+
   private boolean pays(int size) {
-    return size >= LARGE && kryo().getDepth() < Codec.MAX_DEPTH;
+    claim(size * Draft.PLACE_BYTES);
+    return size >= LARGE && kryo.getDepth() < Codec.MAX_DEPTH;
   }
 
   private boolean postpones(Collection<?> elements, ValueCodec element) {
-    Predicate<Object> isFixed = immutables().of(element);
+    Predicate<Object> isFixed = kryo.immutables.of(element);
     Postponed content =
-        new Postponed(List.of(element), elements.size(), where(), kryo().getDepth(), allowed());
+        new Postponed(List.of(element), elements.size(), where(), kryo.getDepth(), allowed());
     for (Object one : elements) {
       if (!isFixed.test(one)) {
         return false;
       }
-      content.add(one);
+      content.append(one);
     }
     leaveGap(content);
     return true;
   }
 
   private boolean postpones(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    Predicate<Object> isFixedKey = immutables().of(key);
-    Predicate<Object> isFixedValue = immutables().of(value);
+    Predicate<Object> isFixedKey = kryo.immutables.of(key);
+    Predicate<Object> isFixedValue = kryo.immutables.of(value);
     Postponed content =
-        new Postponed(List.of(key, value), map.size(), where(), kryo().getDepth(), allowed());
+        new Postponed(List.of(key, value), map.size(), where(), kryo.getDepth(), allowed());
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       if (!isFixedKey.test(entry.getKey()) || !isFixedValue.test(entry.getValue())) {
         return false;
       }
-      content.add(entry.getKey());
-      content.add(entry.getValue());
+      content.append(entry.getKey());
+      content.append(entry.getValue());
     }
     leaveGap(content);
     return true;
   }
 
   private void leaveGap(Postponed content) {
-    gap(new Draft.Content(objects(), content), null);
+    gap(new Draft.Content(objects, content), null);
     writeVarInt(0, true);
   }
 }

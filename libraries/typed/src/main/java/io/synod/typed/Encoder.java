@@ -1,8 +1,8 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.format.Feature;
+import io.synod.api.heap.HeapClaim;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -35,19 +35,21 @@ class Encoder extends Output {
   private static final int FIRST_BYTES = 256;
   private static final int KEPT_BYTES = 16 << 10;
 
-  private final Kryo kryo;
+  final AppKryo kryo;
   private int fieldsUpTo = Integer.MAX_VALUE;
   private int version = 1;
   private Repertoire allowed;
   private Repertoire used = Repertoire.BASIC;
   /** Until it meets a null, it does not look for one first. Snapshots cannot take bytes back. */
   private boolean expectsNull;
+  /** Null unless it must leave heap to the node. */
+  HeapClaim heap;
 
-  Encoder(Kryo kryo) {
+  Encoder(AppKryo kryo) {
     this(kryo, Repertoire.FULL);
   }
 
-  Encoder(Kryo kryo, Repertoire allowed) {
+  Encoder(AppKryo kryo, Repertoire allowed) {
     super(FIRST_BYTES, -1);
     this.kryo = kryo;
     this.allowed = allowed;
@@ -58,10 +60,6 @@ class Encoder extends Output {
   final void streamTo(OutputStream stream) {
     setBuffer(new byte[KEPT_BYTES / 2], -1);
     setOutputStream(stream);
-  }
-
-  final Kryo kryo() {
-    return kryo;
   }
 
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
@@ -97,12 +95,16 @@ class Encoder extends Output {
     if (capacity - position >= required) {
       return false;
     }
-    growing(2L * Math.max(capacity, required));
+    claim(2L * Math.max(capacity, required));
     return super.require(required);
   }
 
-  /** The content is about to be copied into a new buffer of about that size. */
-  void growing(long bytes) {}
+  /** So many bytes are about to be allocated. A negative number gives them back. */
+  final void claim(long bytes) {
+    if (heap != null) {
+      heap.add(bytes);
+    }
+  }
 
   /** Writes an object of a registered type with its number. */
   final void object(Object value) {
@@ -202,7 +204,8 @@ class Encoder extends Output {
 
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
     order(keepsComparator(declared) ? comparatorOf(elements) : null);
-    elements(sorts(elements) ? fixedOrder().of(elements, element) : elements, element);
+    elements(sorts(elements) ? new FixedOrder(kryo, fieldsUpTo).of(elements, element) : elements,
+        element);
   }
 
   /** Whether a collection or map in such a field is written with its comparator. */
@@ -213,10 +216,6 @@ class Encoder extends Output {
   /** Whether that collection or map is written in the {@link FixedOrder}. */
   boolean sorts(Object container) {
     return false;
-  }
-
-  private FixedOrder fixedOrder() {
-    return new FixedOrder(kryo, fieldsUpTo);
   }
 
   /** Null for the natural order, and if the collection will not be sorted when it is read. */
@@ -234,7 +233,7 @@ class Encoder extends Output {
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
     order(keepsComparator(declared) && map instanceof SortedMap<?, ?> sorted
         ? sorted.comparator() : null);
-    entries(sorts(map) ? fixedOrder().of(map, key) : map, key, value);
+    entries(sorts(map) ? new FixedOrder(kryo, fieldsUpTo).of(map, key) : map, key, value);
   }
 
   void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {

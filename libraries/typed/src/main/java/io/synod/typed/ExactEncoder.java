@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -35,18 +34,17 @@ final class ExactEncoder extends DraftEncoder {
   private static final int BOX_BYTES = 16;
 
   private final BitSet shared = new BitSet();
-  private final SerialForm serial = new SerialForm();
-  private final Map<Object, Draft.Encoded> encoded = new IdentityHashMap<>();
+  private final Map<Object, byte[]> encoded = new IdentityHashMap<>();
   private long heapBytes;
 
-  ExactEncoder(Kryo kryo, int active) {
+  ExactEncoder(AppKryo kryo, int active) {
     super(kryo, active, Repertoire.FULL);
   }
 
   @Override
   Optional<Draft.Exact> exact() {
     return Optional.of(
-        new Draft.Exact(shared.stream().toArray(), heapBytes + (long) objects() * OBJECT_BYTES));
+        new Draft.Exact(shared.stream().toArray(), heapBytes + (long) objects * OBJECT_BYTES));
   }
 
   private void later(Object value, ValueCodec codec) {
@@ -56,17 +54,17 @@ final class ExactEncoder extends DraftEncoder {
 
   @Override
   void shareable(Object value, ValueCodec codec) {
-    later(immutables().isImmutable(value) ? value : encoded.computeIfAbsent(value, any -> {
-      Encoder now = new Encoder(kryo());
+    later(kryo.immutables.isImmutable(value) ? value : encoded.computeIfAbsent(value, any -> {
+      Encoder now = new Encoder(kryo);
       codec.writer().accept(now, value);
       uses(now.version());
-      return new Draft.Encoded(now.toBytes(), codec);
+      return now.toBytes();
     }), codec);
   }
 
   @Override
   void record(Object record, Runnable fields) {
-    if (immutables().isImmutable(record)) {
+    if (kryo.immutables.isImmutable(record)) {
       later(record, null);
     } else {
       super.record(record, fields);
@@ -80,7 +78,7 @@ final class ExactEncoder extends DraftEncoder {
 
   @Override
   void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
-    Optional<StoredEntries> stored = isImport() ? Optional.empty() : table.place().stored(active());
+    Optional<StoredEntries> stored = isImport() ? Optional.empty() : table.place().stored(active);
     stored.ifPresentOrElse(entries -> {
       heapBytes += (long) entries.size() * StoredEntries.ENTRY_BYTES;
       writeVarInt(WITH_STORED, true);
@@ -120,10 +118,11 @@ final class ExactEncoder extends DraftEncoder {
     if (!Wrappers.isWrapper(value)) {
       return false;
     }
-    Wrappers.Opened opened = wrappers().open(value);
+    Wrappers.Opened opened = kryo.wrappers.open(value);
     if (opened.isCopy() && value instanceof Set<?> set) {
-      views().note(set, where());
+      views.note(set, where());
     }
+    opened.loss().ifPresent(this::changed);
     if (opened.isChecked()) {
       changed("has a checked collection, which comes back without its check: leave that out");
     }
@@ -148,8 +147,8 @@ final class ExactEncoder extends DraftEncoder {
       Container like = Container.ofReadOnly(value, own);
       return like == Container.SET ? Container.SET_OF_LIBRARY
           : like == Container.MAP ? Container.MAP_OF_LIBRARY : like;
-    } else if (isOfEnum(own) && kryo().getClassResolver()
-        .getRegistration(EnumContainers.typeOf(value, serial)) == null) {
+    } else if (isOfEnum(own) && kryo.getClassResolver()
+        .getRegistration(kryo.serial.enumOf(value)) == null) {
       changed("has an EnumSet or EnumMap that comes back as a TreeSet or TreeMap, because its enum"
           + " has no number: add it to Types");
       return own.nearest();
@@ -175,7 +174,7 @@ final class ExactEncoder extends DraftEncoder {
   @Override
   void parameters(Container row, Object value) {
     if (isOfEnum(row)) {
-      kryo().writeClass(this, EnumContainers.typeOf(value, serial));
+      kryo.writeClass(this, kryo.serial.enumOf(value));
     }
     super.parameters(row, value);
   }

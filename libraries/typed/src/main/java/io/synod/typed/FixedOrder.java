@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,7 +15,7 @@ import java.util.Map;
  *
  * @param active fields of later versions do not count, because other replicas lack them
  */
-record FixedOrder(Kryo kryo, int active) {
+record FixedOrder(AppKryo kryo, int active) {
   private record Encoded(byte[] bytes, Object value) {}
 
   List<?> of(Collection<?> elements, ValueCodec codec) {

@@ -17,7 +17,8 @@ final class Gaps {
   /**
    * Adds the gap that begins at that byte.
    *
-   * @param codec that of a value which is no record; otherwise null
+   * @param codec that of a value which is no record or array; otherwise null. If the value can
+   *     change, the content is its encoding
    */
   void add(long position, Object content, ValueCodec codec) {
     int index = (int) (size++ % CHUNK);

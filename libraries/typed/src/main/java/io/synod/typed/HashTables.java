@@ -24,9 +24,13 @@ final class HashTables {
   /** Added to the logarithm, in format 4: the table makes its buckets only for its first entry. */
   static final int NOT_YET = 64;
 
-  private final SerialForm serial = new SerialForm();
+  private final SerialForm serial;
   private final Set<String> fieldsWithKnownLoad = new HashSet<>();
   private final Set<String> fieldsWithHighLoad = new HashSet<>();
+
+  HashTables(SerialForm serial) {
+    this.serial = serial;
+  }
 
   /**
    * The logarithm of the buckets, if a table that only grew to this size may have others.

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import io.synod.api.format.QuickHash;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -14,12 +13,11 @@ import java.util.Set;
  * each collection the kind of its field: existing logs were applied to such a copy.
  */
 final class InitialEncoder extends Encoder {
-  private final Wrappers wrappers = new Wrappers();
   private final Set<Found> found = new LinkedHashSet<>();
   private final boolean isOfCopy;
   private String where = "the state";
 
-  private InitialEncoder(Kryo kryo, boolean isOfCopy) {
+  private InitialEncoder(AppKryo kryo, boolean isOfCopy) {
     super(kryo);
     this.isOfCopy = isOfCopy;
   }
@@ -82,8 +80,8 @@ final class InitialEncoder extends Encoder {
   }
 
   private void note(Object container) {
-    Object real = wrappers.unwrap(container);
-    AccessOrders orders = AccessOrders.of(kryo());
+    Object real = kryo.wrappers.unwrap(container);
+    AccessOrders orders = kryo.types.accessOrders();
     Optional<Container> row = Container.of(real, orders);
     found.add(new Found(where, real.getClass(), row));
     if (isOfCopy && row.equals(Optional.of(Container.MAP))) { // before it grows
@@ -93,6 +91,6 @@ final class InitialEncoder extends Encoder {
 
   @Override
   boolean sorts(Object container) {
-    return wrappers.hasRandomOrder(container);
+    return kryo.wrappers.hasRandomOrder(container);
   }
 }

@@ -1,9 +1,9 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -15,7 +15,7 @@ final class OutlineTrial extends TrialDecoder {
   private final Gaps.Cursor gaps;
   private final Optional<StandIns> standIns;
 
-  private OutlineTrial(Kryo kryo, Draft draft, Optional<StandIns> standIns, boolean modifiable) {
+  private OutlineTrial(AppKryo kryo, Draft draft, Optional<StandIns> standIns, boolean modifiable) {
     super(kryo, draft.outline().read());
     this.gaps = draft.gaps().cursor();
     this.standIns = standIns;
@@ -43,7 +43,8 @@ final class OutlineTrial extends TrialDecoder {
   @Override
   Object later() {
     Object content = gaps.endingAt(total());
-    return content instanceof Draft.Encoded value ? value.read(kryo()) : content;
+    return content instanceof byte[] encoded && gaps.codec() != null
+        ? gaps.codec().reader().apply(new Decoder(kryo, encoded)) : content;
   }
 
   @Override
@@ -56,14 +57,14 @@ final class OutlineTrial extends TrialDecoder {
   }
 
   @Override
-  Object container(Supplier<Object> content, UnaryOperator<Object> finish) {
+  Object container(Container row, Supplier<Object> content, UnaryOperator<Object> finish) {
     Object read = content.get();
     if (gaps.endingAt(total()) instanceof Draft.Content postponed) {
       if (standIns.isPresent()) {
-        return standIns.get().of(read, postponed.values());
+        return standIns.get().of(row == Container.SET_OF ? Set.of() : read, postponed.values());
       }
       postponed.values().addTo(read);
-      filled(postponed.values().size(),
+      filled(postponed.values().count(),
           read instanceof Map<?, ?> map ? map.size() : ((Collection<?>) read).size());
     }
     return finish.apply(read);

@@ -1,22 +1,16 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.AbstractList;
-import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
 
 /** The immutable elements of one collection, or the keys and values of one map in turn. */
-final class Postponed {
+final class Postponed extends AbstractList<Object> {
   static final int PIECE_BYTES = 64 << 10;
   /** One large array would begin in the old generation, where each write costs more. */
   private static final int CHUNK = 8 << 10;
@@ -39,7 +33,7 @@ final class Postponed {
     this.allowed = allowed;
   }
 
-  void add(Object value) {
+  void append(Object value) {
     if (filled == last.length) {
       last = new Object[Math.min(CHUNK, length - CHUNK * chunks.size())];
       chunks.add(last);
@@ -48,49 +42,24 @@ final class Postponed {
     last[filled++] = value;
   }
 
-  private Object get(int index) {
+  @Override
+  public Object get(int index) {
     return chunks.get(index / CHUNK)[index % CHUNK];
   }
 
+  @Override
+  public int size() {
+    return length;
+  }
+
   /** The number of elements or entries. */
-  int size() {
+  int count() {
     return length / codecs.size();
   }
 
   /** A list or map with these values, which is quick only to iterate. */
   Object view() {
-    return codecs.size() == 1 ? listOf(this::get) : new AbstractMap<>() {
-      @Override
-      public Set<Map.Entry<Object, Object>> entrySet() {
-        return new Entries();
-      }
-    };
-  }
-
-  private final class Entries extends AbstractSet<Map.Entry<Object, Object>> {
-    @Override
-    public Iterator<Map.Entry<Object, Object>> iterator() {
-      return listOf(i -> Map.entry(get(2 * i), get(2 * i + 1))).iterator();
-    }
-
-    @Override
-    public int size() {
-      return Postponed.this.size();
-    }
-  }
-
-  private <T> List<T> listOf(IntFunction<T> element) {
-    return new AbstractList<>() {
-      @Override
-      public T get(int index) {
-        return element.apply(index);
-      }
-
-      @Override
-      public int size() {
-        return Postponed.this.size();
-      }
-    };
+    return codecs.size() == 1 ? this : new Pairs(this);
   }
 
   @SuppressWarnings("unchecked") // it is a new one of the kind that had these values
@@ -105,7 +74,7 @@ final class Postponed {
   }
 
   /** Passes each value with its codec, in order. */
-  void forEach(BiConsumer<Object, ValueCodec> receiver) {
+  void forEachValue(BiConsumer<Object, ValueCodec> receiver) {
     for (int next = 0; next < length; ) {
       for (int i = 0; i < codecs.size(); i++, next++) {
         receiver.accept(get(next), codecs.get(i));
@@ -118,9 +87,9 @@ final class Postponed {
    * application. Returns the number of objects that it has written.
    */
   int writeTo(Codec codec, int active, Output out) {
-    Kryo kryo = codec.forState(depth);
+    AppKryo kryo = codec.forState(depth);
     SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed, where);
-    out.writeVarInt(size(), true);
+    out.writeVarInt(count(), true);
     for (int next = 0; next < length; ) {
       next = encode(piece, next);
       if (codecs.stream().anyMatch(ValueCodec::isComposed)) {
@@ -132,7 +101,7 @@ final class Postponed {
       out.writeBytes(piece.getBuffer(), 0, piece.position());
     }
     SnapshotFormat.requireActive(piece.version(), active);
-    return piece.objects();
+    return piece.objects;
   }
 
   /** Replaces the content of the piece by whole entries; returns where the next one begins. */

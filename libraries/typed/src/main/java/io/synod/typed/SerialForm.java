@@ -6,8 +6,11 @@ import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -37,8 +40,14 @@ final class SerialForm {
     return new Wrapped(read.inner, List.copyOf(read.layers));
   }
 
-  /** For an empty {@code EnumMap}, or a wrapper of an empty {@code EnumSet}. */
+  /** The enum of an {@code EnumMap}, of an {@code EnumSet}, or of a wrapper of such a set. */
   Class<?> enumOf(Object container) {
+    Collection<?> keys = container instanceof Map<?, ?> map ? map.keySet()
+        : container instanceof EnumSet<?> set && set.isEmpty() ? EnumSet.complementOf(set)
+        : (Collection<?>) container;
+    if (!keys.isEmpty()) {
+      return ((Enum<?>) keys.iterator().next()).getDeclaringClass();
+    }
     Class<?> type = read(container, Wanted.ENUM).enumType;
     forget();
     return type;
@@ -67,14 +76,13 @@ final class SerialForm {
 
   private Stream read(Object value, Wanted wanted) {
     try {
-      if (stream == null) {
-        stream = new Stream(new Tail());
-      }
-      Stream used = stream;
+      Stream used = stream == null ? new Stream(new Tail()) : stream;
+      stream = null; // after an exception it is of no use
       try {
         used.begin(value, wanted);
+        stream = used;
       } catch (Enough e) {
-        stream = null;
+        return used;
       }
       return used;
     } catch (IOException e) {

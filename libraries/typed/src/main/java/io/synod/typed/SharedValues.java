@@ -49,7 +49,7 @@ final class SharedValues {
   static SharedValues in(Draft draft, Codec codec) {
     long values = 0;
     for (Gaps.Cursor gap = draft.gaps().cursor(); gap.next(); ) {
-      values += gap.content() instanceof Draft.Content content ? 2L * content.values().size() : 1;
+      values += gap.content() instanceof Draft.Content content ? 2L * content.values().count() : 1;
     }
     SharedValues found =
         new SharedValues(codec, values <= MOST_EXACT ? new Exact() : new Hashed(values));
@@ -62,7 +62,7 @@ final class SharedValues {
   private boolean searches(Draft draft) {
     for (Gaps.Cursor gap = draft.gaps().cursor(); gap.next() && !isCrowded(); ) {
       if (gap.content() instanceof Draft.Content content) {
-        content.values().forEach((value, any) -> visit(value, 0));
+        content.values().forEachValue((value, any) -> visit(value, 0));
       } else if (gap.codec() != null || gap.content() instanceof Record) {
         visit(gap.content(), 0);
       }
@@ -119,7 +119,7 @@ final class SharedValues {
     return value instanceof String text && text.length() <= SHORT;
   }
 
-  /** A map whose keys are equal if they count as one value. */
+  /** Two maps, in which keys are equal if they count as one value. */
   static final class ByValue<V> {
     private final Map<Object, V> byContent;
     private final IdentityHashMap<Object, V> byIdentity;
@@ -129,13 +129,8 @@ final class SharedValues {
       byIdentity = new IdentityHashMap<>(expected / 2);
     }
 
-    V get(Object value) {
-      return isComparedByContent(value) ? byContent.get(value) : byIdentity.get(value);
-    }
-
-    V put(Object value, V mapped) {
-      return isComparedByContent(value)
-          ? byContent.put(value, mapped) : byIdentity.put(value, mapped);
+    Map<Object, V> mapFor(Object value) {
+      return isComparedByContent(value) ? byContent : byIdentity;
     }
   }
 
@@ -144,16 +139,12 @@ final class SharedValues {
 
     @Override
     public boolean add(Object value) {
-      boolean isFirst = several.put(value, false) == null;
-      if (!isFirst) {
-        several.put(value, true);
-      }
-      return isFirst;
+      return !several.mapFor(value).merge(value, false, (earlier, again) -> true);
     }
 
     @Override
     public boolean areSeveral(Object value) {
-      return Boolean.TRUE.equals(several.get(value));
+      return several.mapFor(value).getOrDefault(value, false);
     }
 
     @Override

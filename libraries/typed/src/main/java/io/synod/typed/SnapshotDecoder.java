@@ -1,11 +1,9 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,9 @@ class SnapshotDecoder extends Decoder {
   private final Container[] containers = Container.values();
   /** All numbered objects; in format 4 only those of {@link #shared}. */
   private final List<Object> objects = new ArrayList<>();
-  private final List<Object> values = new ArrayList<>();
+  /** The immutable values that may appear again. */
+  private List<Object> values = new ArrayList<>();
+  private boolean keepsValues = true;
   /** Formats 2 and 3 repeat a shared string, and the copies might not fit into the heap. */
   private final Map<String, String> longTexts = new HashMap<>();
   /** Null below format 4. */
@@ -30,11 +30,11 @@ class SnapshotDecoder extends Decoder {
   private boolean isModifiable;
   private int ended;
 
-  SnapshotDecoder(Kryo kryo, byte[] bytes) {
+  SnapshotDecoder(AppKryo kryo, byte[] bytes) {
     super(kryo, bytes);
   }
 
-  SnapshotDecoder(Kryo kryo, InputStream stream) {
+  SnapshotDecoder(AppKryo kryo, InputStream stream) {
     super(kryo, stream);
   }
 
@@ -47,6 +47,14 @@ class SnapshotDecoder extends Decoder {
   final void beExact(int[] numbers, boolean modifiable) {
     shared = numbers;
     isModifiable = modifiable;
+  }
+
+  /** For single values of format 4. It takes earlier values from that list, and keeps no copy. */
+  final SnapshotDecoder borrowing(List<Object> earlier) {
+    beExact(new int[0], false);
+    values = earlier;
+    keepsValues = false;
+    return this;
   }
 
   final boolean isExact() {
@@ -79,10 +87,12 @@ class SnapshotDecoder extends Decoder {
       case ExactEncoder.VALUE -> content.apply(tag);
       case ExactEncoder.KEPT_VALUE -> {
         Object value = content.apply(tag);
-        keep(value);
+        if (keepsValues) {
+          values.add(value);
+        }
         yield value;
       }
-      case ExactEncoder.EARLIER_VALUE -> earlierValue(readVarInt(true));
+      case ExactEncoder.EARLIER_VALUE -> values.get(readVarInt(true));
       case ExactEncoder.SAME -> earlierObject();
       default -> later();
     };
@@ -98,14 +108,6 @@ class SnapshotDecoder extends Decoder {
   /** An earlier object that can change appears again. */
   Object shared(Object value) {
     return value;
-  }
-
-  void keep(Object value) {
-    values.add(value);
-  }
-
-  Object earlierValue(int count) {
-    return values.get(count);
   }
 
   /** The content of the gap whose byte was just read. */
@@ -166,8 +168,8 @@ class SnapshotDecoder extends Decoder {
   private Object remembered(Container row, Object map) {
     if ((row == Container.MAP || row == Container.ACCESS_MAP) && inputStream != null
         && (((Map<?, ?>) map).size() >= AccessOrders.LARGE
-            || kryo().getDepth() <= Codec.DEPTH_OF_STATE)) {
-      AccessOrders.of(kryo()).remember(map, row == Container.ACCESS_MAP);
+            || kryo.getDepth() <= Codec.DEPTH_OF_STATE)) {
+      kryo.types.accessOrders().remember(map, row == Container.ACCESS_MAP);
     }
     return map;
   }
@@ -185,16 +187,15 @@ class SnapshotDecoder extends Decoder {
       Wrappers.Shape shape = Wrappers.Shape.values()[readByte()];
       return isModifiable ? inner.get() : shape.wrap(row, inner.get());
     } else if (row == Container.ENUM_SET || row == Container.ENUM_MAP) {
-      Class<?> type = kryo().readClass(this).getType();
-      return container(() -> content.apply(row), read -> read instanceof Map<?, ?> map
-          ? EnumContainers.map(type, map) : EnumContainers.set(type, (Collection<?>) read));
+      Class<?> type = kryo.readClass(this).getType();
+      return container(row, () -> content.apply(row), read -> Container.ofEnum(type, read));
     } else if (row.isHashTable() && takes(Encoder.WITH_BUCKETS)) {
       int bits = readByte();
-      return container(() -> content.apply(linked), read -> read instanceof Map<?, ?> map
+      return container(row, () -> content.apply(linked), read -> read instanceof Map<?, ?> map
           ? HashTables.map(row, bits, map) : HashTables.set(row, bits, (Set<?>) read));
     }
     Container wanted = isModifiable ? row.nearest() : row;
-    return container(() -> content.apply(wanted), wanted::finish);
+    return container(row, () -> content.apply(wanted), wanted::finish);
   }
 
   /**
@@ -203,7 +204,7 @@ class SnapshotDecoder extends Decoder {
    * @param content reads it, beginning with its size
    * @param finish gives it its class
    */
-  Object container(Supplier<Object> content, UnaryOperator<Object> finish) {
+  Object container(Container row, Supplier<Object> content, UnaryOperator<Object> finish) {
     return finish.apply(content.get());
   }
 

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,16 +27,18 @@ class SnapshotEncoder extends Encoder {
   /** Plus the position of a {@link Container}. */
   static final int CONTAINER = 2;
 
-  private final int active;
-  private final Wrappers wrappers = new Wrappers(this::changed);
-  private final Views views = new Views();
+  /** The active version of the application. */
+  final int active;
+  final Views views = new Views();
   /** Null until it is needed. */
   private HashTables hashTables;
   private final Set<Change> changes = new LinkedHashSet<>();
   private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
   /** Most records have no part that can change, and the identity hash of each would be slow. */
   private final Set<Class<?>> writtenClasses = new HashSet<>();
-  private int objects;
+  /** How many objects have ended, and how many fields they had. */
+  int objects;
+  long fields;
   private long mutables;
   private String where;
   private Orders orders = Orders.AS_ITERATED;
@@ -61,13 +62,12 @@ class SnapshotEncoder extends Encoder {
 
   private record Change(String where, String what) {}
 
-  /** {@code active} is the active version of the application. */
-  SnapshotEncoder(Kryo kryo, int active, Repertoire allowed) {
+  SnapshotEncoder(AppKryo kryo, int active, Repertoire allowed) {
     this(kryo, active, allowed, "the state");
   }
 
   /** For the content of that field. */
-  SnapshotEncoder(Kryo kryo, int active, Repertoire allowed, String where) {
+  SnapshotEncoder(AppKryo kryo, int active, Repertoire allowed, String where) {
     super(kryo, allowed);
     this.active = active;
     this.where = where;
@@ -85,12 +85,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   boolean sorts(Object container) {
-    return orders == Orders.FIXED && wrappers.hasRandomOrder(container);
-  }
-
-  /** How many objects have ended. */
-  final int objects() {
-    return objects;
+    return orders == Orders.FIXED && kryo.wrappers.hasRandomOrder(container);
   }
 
   /** Whether an object is written only once. */
@@ -130,18 +125,6 @@ class SnapshotEncoder extends Encoder {
     changes.add(new Change(where, what));
   }
 
-  final Wrappers wrappers() {
-    return wrappers;
-  }
-
-  final Views views() {
-    return views;
-  }
-
-  final int active() {
-    return active;
-  }
-
   private void found(String what) {
     beyondContent = Optional.of(where + " " + what);
   }
@@ -157,6 +140,7 @@ class SnapshotEncoder extends Encoder {
       return;
     }
     long mutablesBefore = mutables;
+    claim(Draft.OBJECT_BYTES);
     writeByte(tag);
     content.run();
     mutables += mutable ? 1 : 0;
@@ -193,6 +177,7 @@ class SnapshotEncoder extends Encoder {
   void field(RecordField field, Object value) {
     String outer = where;
     where = field.name();
+    fields++;
     super.field(field, value);
     where = outer;
   }
@@ -205,7 +190,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    Collection<?> real = (Collection<?>) wrappers.unwrap(elements);
+    Collection<?> real = (Collection<?>) kryo.wrappers.unwrap(elements);
     long mutablesBefore = mutables;
     container(real, declared, () -> super.collection(real, declared, element));
     if (real instanceof Set<?> set) {
@@ -222,7 +207,7 @@ class SnapshotEncoder extends Encoder {
 
   /** Called when a whole state is written. Returns a warning for each field that may have one. */
   final List<String> requireNoViews() {
-    views.find(written.keySet()).ifPresent(field -> {
+    views.find(written.keySet(), kryo.wrappers).ifPresent(field -> {
       throw new IllegalArgumentException("a collection in " + field + " is a view of another one,"
           + " which a snapshot cannot restore: copy it, or take the view where you need it");
     });
@@ -233,7 +218,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    Map<?, ?> real = (Map<?, ?>) wrappers.unwrap(map);
+    Map<?, ?> real = (Map<?, ?>) kryo.wrappers.unwrap(map);
     long mutablesBefore = mutables;
     container(real, declared, () -> super.map(real, declared, key, value));
     requireFound(real.keySet(), key, mutablesBefore);
@@ -257,7 +242,7 @@ class SnapshotEncoder extends Encoder {
   }
 
   private void container(Object value, Container declared, Runnable content) {
-    Container own = Container.of(value, AccessOrders.of(kryo())).orElseThrow(() -> refusal(
+    Container own = Container.of(value, kryo.types.accessOrders()).orElseThrow(() -> refusal(
         "has the class " + value.getClass().getName() + ", which a snapshot cannot restore: copy it"
             + " into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
     Container row = stored(own, value, declared);
@@ -288,7 +273,7 @@ class SnapshotEncoder extends Encoder {
       // At a lower level, tables must store these of Kotlin as other releases do.
       needs(Repertoire.FULL, () -> where + " has a " + value.getClass().getName());
     }
-    if (orders != Orders.KEPT && orders != Orders.MARKED || !wrappers.hasRandomOrder(value)) {
+    if (orders != Orders.KEPT && orders != Orders.MARKED || !kryo.wrappers.hasRandomOrder(value)) {
       return Container.ofReadOnly(value, declared);
     } else if (value instanceof Map<?, ?> map) {
       return map.size() > 1 ? Container.UNORDERED_MAP : Container.MAP;
@@ -299,7 +284,7 @@ class SnapshotEncoder extends Encoder {
   /** Writes what that row needs to know before the content. */
   void parameters(Container row, Object value) {
     if (orders == Orders.KEPT && row.isHashTable()) {
-      hashTables = hashTables == null ? new HashTables() : hashTables;
+      hashTables = hashTables == null ? new HashTables(kryo.serial) : hashTables;
       hashTables.unusualBits(value, where, this::changed).ifPresent(bits -> {
         writeVarInt(WITH_BUCKETS, true);
         writeByte(buckets(bits));

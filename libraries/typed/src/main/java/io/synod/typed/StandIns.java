@@ -4,8 +4,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,7 +31,7 @@ final class StandIns {
 
   private enum Phase { CLOSED, OPEN, TOUCHED }
 
-  private final Set<Postponed> unread = new HashSet<>();
+  private final Set<Postponed> unread = Collections.newSetFromMap(new IdentityHashMap<>());
   private Phase phase = Phase.CLOSED;
 
   /** Has the interfaces of that empty collection or map. */

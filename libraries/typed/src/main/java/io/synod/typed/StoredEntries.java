@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -51,7 +50,7 @@ final class StoredEntries {
 
   /** For a field that is a map again. Returns that map. */
   @SuppressWarnings("unchecked") // it is new and empty
-  Object decodeInto(Object map, Kryo kryo, KeyCodec keys, ValueCodec values) {
+  Object decodeInto(Object map, AppKryo kryo, KeyCodec keys, ValueCodec values) {
     moveTo((key, value) -> ((Map<Object, Object>) map).put(
         keys.reader().apply(ByteBuffer.wrap(key).position(1)), Tables.decode(kryo, values, value)));
     return map;

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.format.QuickHash;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -99,7 +97,7 @@ final class Tables {
     }
   }
 
-  static Object decode(Kryo kryo, ValueCodec values, byte[] stored) {
+  static Object decode(AppKryo kryo, ValueCodec values, byte[] stored) {
     Decoder in = stored[0] == AS_IN_SNAPSHOT
         ? new SnapshotDecoder(kryo, stored) : new Decoder(kryo, stored);
     in.setPosition(1);
@@ -181,18 +179,15 @@ final class Tables {
   /** Writes the same bytes for equal tables in a view of the store. Any thread. */
   void writeCanonical(SortedBytes view, OutputStream stream, Lineage lineage) {
     Output out = new Output(stream);
-    Predicate<Object> comparesOrder =
-        lineage == Lineage.EXACT ? new Wrappers()::hasChosenOrder : any -> false;
     for (Place place : places) {
       long[] contentAndOrders = {0, 0};
       view.scan(place.first(), place.end(), (key, stored) -> types.use(codec -> {
-        CanonicalEncoder value = new CanonicalEncoder(codec.forState());
-        value.compareOrderOf(comparesOrder);
+        CanonicalEncoder value = new CanonicalEncoder(codec.forState(), lineage, false);
         byte[] bytes = place.write(value, AS_IN_COMMAND, place.decode(stored));
         out.writeBytes(key);
         out.writeBytes(bytes);
         contentAndOrders[0] += QuickHash.append(QuickHash.of(key), QuickHash.of(bytes));
-        contentAndOrders[1] += value.takeOrders();
+        contentAndOrders[1] += value.orders();
         return true;
       }));
       if (lineage != Lineage.EARLIER && stream instanceof ContentHash.Parts parts) {

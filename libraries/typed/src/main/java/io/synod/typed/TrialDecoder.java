@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,18 +17,17 @@ import java.util.Set;
  * Decoding calls code of the application: constructors, {@code equals} and {@code compareTo}.
  */
 class TrialDecoder extends SnapshotDecoder {
-  private final Wrappers wrappers = new Wrappers();
   private final Set<Object> shared = Collections.newSetFromMap(new IdentityHashMap<>());
   /** In format 4, only these can become {@link #shared}. */
   private final Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The objects of which a constructor has kept only a copy, and the fields. */
   private final IdentityHashMap<Object, String> copied = new IdentityHashMap<>();
 
-  TrialDecoder(Kryo kryo, byte[] bytes) {
+  TrialDecoder(AppKryo kryo, byte[] bytes) {
     super(kryo, bytes);
   }
 
-  TrialDecoder(Kryo kryo, InputStream stream) {
+  TrialDecoder(AppKryo kryo, InputStream stream) {
     super(kryo, stream);
   }
 
@@ -67,17 +65,17 @@ class TrialDecoder extends SnapshotDecoder {
   }
 
   private byte[] canonical(RecordField field, Object value) {
-    Encoder out = new CanonicalEncoder(kryo());
+    Encoder out = new CanonicalEncoder(kryo);
     field.codec().orNull().write(out, value);
     return out.toBytes();
   }
 
   /** The two values are equal. A constructor may also copy what is inside of a collection. */
   private void findCopies(RecordField field, Object given, Object held) {
-    if (given == held || held == null || wrappers.unwrap(given) == wrappers.unwrap(held)) {
+    if (given == held || held == null || kryo.wrappers.unwrap(given) == kryo.wrappers.unwrap(held)) {
       return;
     }
-    Object real = wrappers.unwrap(given);
+    Object real = kryo.wrappers.unwrap(given);
     if (kept.contains(given) && Container.ofClass(given).orElse(null) == Container.SYNCHRONIZED) {
       copied.put(given, field.name()); // a command can change the content through it
       requireNotBoth(given);

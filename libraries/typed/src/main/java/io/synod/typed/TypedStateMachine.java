@@ -500,7 +500,8 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    return Optional.of(ComparedState.of(types, now, lineageAt(context), context, HeapUse::now));
+    return Optional.of(
+        new ComparedState(types, now, lineageAt(context), context, HeapUse::now).view());
   }
 
   Lineage lineageAt(Context log) {

@@ -129,7 +129,7 @@ final class ValueCodecs {
     ValueCodec codec = of(field.getGenericType());
     if (MAPS.containsKey(field.getType())) { // it may have been a table in the heap
       return new ValueCodec(codec.name(), codec.writer(), in -> in.takes(Encoder.WITH_STORED)
-          ? StoredEntries.read(in).decodeInto(codec.empty().get(), in.kryo(),
+          ? StoredEntries.read(in).decodeInto(codec.empty().get(), in.kryo,
               KeyCodec.of(argument(field.getGenericType(), 0)),
               of(argument(field.getGenericType(), 1)))
           : codec.read(in), codec.empty());

@@ -17,14 +17,14 @@ final class ValueEncoder extends SnapshotEncoder {
   private final SharedValues shared;
   private final SharedValues.ByValue<Integer> counts;
   private final List<Object> kept = new ArrayList<>();
-  private final Trial trial;
+  private final Decoder trial;
 
   private ValueEncoder(Codec codec, Draft draft, Output out) {
     super(codec.forState(), draft.version(), Repertoire.FULL);
     this.out = out;
     this.shared = SharedValues.in(draft, codec);
     this.counts = shared.newMap();
-    this.trial = new Trial();
+    this.trial = new TrialDecoder(kryo, new byte[0]).borrowing(kept);
   }
 
   /** Writes the body of the snapshot. Returns an estimate of the heap that the state needs. */
@@ -39,11 +39,11 @@ final class ValueEncoder extends SnapshotEncoder {
   private void fill(Gaps.Cursor gap) {
     Object content = gap.content();
     if (content instanceof Draft.Content collection) {
-      out.writeVarInt(collection.values().size(), true);
-      collection.values().forEach(this::value);
+      out.writeVarInt(collection.values().count(), true);
+      collection.values().forEachValue(this::value);
     } else if (content instanceof StoredEntries entries) {
       entries.writeTo(out);
-    } else if (content instanceof byte[] bytes) {
+    } else if (content instanceof byte[] bytes && gap.codec() == null) {
       out.writeVarInt(bytes.length, true);
       out.writeBytes(bytes);
     } else {
@@ -55,11 +55,11 @@ final class ValueEncoder extends SnapshotEncoder {
   /** {@code codec} is null for a record whose class is written already. */
   @SuppressWarnings("unchecked") // it is the serializer of that class
   private void value(Object value, ValueCodec codec) {
-    Serializer<Object> serializer = codec == null ? kryo().getSerializer(value.getClass()) : null;
+    Serializer<Object> serializer = codec == null ? kryo.getSerializer(value.getClass()) : null;
     int start = position();
     try {
       if (codec == null) {
-        serializer.write(kryo(), this, value);
+        serializer.write(kryo, this, value);
       } else {
         codec.write(this, value);
       }
@@ -69,7 +69,7 @@ final class ValueEncoder extends SnapshotEncoder {
     if (!(value instanceof String) && !ValueCodec.isBox(value.getClass())) {
       trial.setBuffer(getBuffer(), start, position() - start);
       Object unused =
-          codec == null ? serializer.read(kryo(), trial, value.getClass()) : codec.read(trial);
+          codec == null ? serializer.read(kryo, trial, value.getClass()) : codec.read(trial);
     }
     if (position() >= Postponed.PIECE_BYTES) {
       pass();
@@ -85,8 +85,8 @@ final class ValueEncoder extends SnapshotEncoder {
   void shareable(Object value, ValueCodec codec) {
     int tag = tag(value);
     if (tag != ExactEncoder.EARLIER_VALUE) {
-      if (value instanceof Draft.Encoded earlier) {
-        earlier.writeTo(this);
+      if (value instanceof byte[] encoded) { // a value that could have changed meanwhile
+        writeBytes(encoded);
       } else {
         codec.writer().accept(this, value);
       }
@@ -109,7 +109,7 @@ final class ValueEncoder extends SnapshotEncoder {
       writeByte(ExactEncoder.VALUE);
       return ExactEncoder.VALUE;
     }
-    Integer earlier = counts.get(value);
+    Integer earlier = counts.mapFor(value).get(value);
     int tag = earlier == null ? ExactEncoder.KEPT_VALUE : ExactEncoder.EARLIER_VALUE;
     writeByte(tag);
     if (earlier != null) {
@@ -120,24 +120,8 @@ final class ValueEncoder extends SnapshotEncoder {
 
   private void ended(Object value, int tag) {
     if (tag == ExactEncoder.KEPT_VALUE) {
-      counts.put(value, kept.size());
+      counts.mapFor(value).put(value, kept.size());
       kept.add(value);
-    }
-  }
-
-  /** Takes earlier values from the state, so it keeps no copy. */
-  private final class Trial extends TrialDecoder {
-    Trial() {
-      super(ValueEncoder.this.kryo(), new byte[0]);
-      beExact(new int[0], false);
-    }
-
-    @Override
-    void keep(Object value) {}
-
-    @Override
-    Object earlierValue(int count) {
-      return kept.get(count);
     }
   }
 }

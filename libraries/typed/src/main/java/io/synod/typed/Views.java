@@ -29,7 +29,7 @@ final class Views {
   }
 
   /** The field of a view, given all objects of the state that can change, by their identity. */
-  Optional<String> find(Set<Object> mutable) {
+  Optional<String> find(Set<Object> mutable, Wrappers serial) {
     if (candidates.isEmpty()) {
       return Optional.empty();
     }
@@ -38,7 +38,7 @@ final class Views {
         .filter(one -> one.set instanceof ConcurrentHashMap.KeySetView<?, ?> keys
             && (mutable.contains(keys.getMap())
                 || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys))
-        .findFirst().or(() -> ofEnumSet(mutable)).map(Candidate::where);
+        .findFirst().or(() -> ofEnumSet(mutable, serial)).map(Candidate::where);
   }
 
   /** The fields of ranges. Only a write could tell whether the state has the set that one shows. */
@@ -55,8 +55,7 @@ final class Views {
         && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
   }
 
-  private Optional<Candidate> ofEnumSet(Set<Object> mutable) {
-    Wrappers serial = new Wrappers();
+  private Optional<Candidate> ofEnumSet(Set<Object> mutable, Wrappers serial) {
     List<Candidate> wrappers =
         candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
     return serial.anyBehind(wrappers.stream().map(Candidate::set).toList(),

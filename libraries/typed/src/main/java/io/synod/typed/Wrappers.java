@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -39,16 +38,10 @@ final class Wrappers {
     }
   };
 
-  private final SerialForm serial = new SerialForm();
-  private final Consumer<String> changes;
+  private final SerialForm serial;
 
-  Wrappers() {
-    this(what -> {});
-  }
-
-  /** {@code changes} is told what {@link #open} cannot keep. */
-  Wrappers(Consumer<String> changes) {
-    this.changes = changes;
+  Wrappers(SerialForm serial) {
+    this.serial = serial;
   }
 
   /** The interface of a wrapper. The first that fits counts; snapshots contain the positions. */
@@ -93,8 +86,10 @@ final class Wrappers {
    *
    * @param isCopy whether the real collection is hidden, and this one equals it
    * @param isChecked whether one of the wrappers checks the types of elements
+   * @param loss a warning if the copy lacks an ability of the real collection
    */
-  record Opened(Object inner, Container row, boolean isCopy, boolean isChecked) {}
+  record Opened(
+      Object inner, Container row, boolean isCopy, boolean isChecked, Optional<String> loss) {}
 
   static boolean isWrapper(Object value) {
     return Container.ofClass(value).filter(row -> row.access() == Container.Access.WRAPPER)
@@ -164,27 +159,25 @@ final class Wrappers {
     Container row = Collections.min(found.layers());
     boolean isChecked = found.layers().contains(Container.CHECKED);
     if (isReal(found.inner())) {
-      return new Opened(found.inner(), row, false, isChecked);
+      return new Opened(found.inner(), row, false, isChecked, Optional.empty());
     }
-    boolean isSorted = value instanceof SortedSet<?> || value instanceof SortedMap<?, ?>;
-    if (row != Container.UNMODIFIABLE || !isSorted) {
-      ReadOnly.loss(value, found.inner().getClass()).ifPresent(changes);
-    }
-    return switch (found.inner().getClass().getName()) {
-      case OF -> new Opened(readOnlyCopy(value), row, true, isChecked);
-      case OF_ENUM_SET -> new Opened(
-          EnumContainers.set(EnumContainers.typeOf(value, serial), (Collection<?>) value), row,
-          true, isChecked);
-      default -> new Opened(ofLibrary(value), row, true, isChecked);
+    Class<?> standIn = found.inner().getClass();
+    Object copy = switch (standIn.getName()) {
+      case OF -> readOnlyCopy(value);
+      case OF_ENUM_SET -> Container.ofEnum(serial.enumOf(value), value);
+      default -> ofLibrary(value);
     };
+    boolean isSorted = value instanceof SortedSet<?> || value instanceof SortedMap<?, ?>;
+    return new Opened(copy, row, true, isChecked, row == Container.UNMODIFIABLE && isSorted
+        ? Optional.empty() : ReadOnly.loss(value, standIn));
   }
 
   private static Object readOnlyCopy(Object value) {
     if (value instanceof Map<?, ?> map) {
-      return OrderedOf.map(map);
+      return ReadOnly.mapOf(map);
     }
     Collection<?> elements = (Collection<?>) value;
-    return value instanceof Set<?> ? OrderedOf.set(elements)
+    return value instanceof Set<?> ? ReadOnly.setOf(elements)
         : takesNull(elements) ? elements.stream().toList() : List.copyOf(elements);
   }
 
@@ -202,12 +195,12 @@ final class Wrappers {
   private static Object ofLibrary(Object value) {
     if (value instanceof Map<?, ?> map) {
       return map instanceof SortedMap<?, ?> sorted
-          ? new TreeMap<>(sorted) : ReadOnly.of(new LinkedHashMap<>(map));
+          ? new TreeMap<>(sorted) : ReadOnly.ofLibrary(new LinkedHashMap<>(map));
     } else if (value instanceof Set<?> set) {
       return set instanceof SortedSet<?> sorted
-          ? new TreeSet<>(sorted) : ReadOnly.of(new LinkedHashSet<>(set));
+          ? new TreeSet<>(sorted) : ReadOnly.ofLibrary(new LinkedHashSet<>(set));
     }
-    return ReadOnly.of(new ArrayList<>((Collection<?>) value));
+    return ReadOnly.ofLibrary(new ArrayList<>((Collection<?>) value));
   }
 
   /** One of these distinct sets that is behind one of the wrappers, even if it has a stand-in. */

@@ -59,9 +59,9 @@ class ComparedStateTest {
 
   private LogicalState view(Record state, int level) {
     Log log = new Log(InstanceId.NONE, 0, level);
-    return ComparedState.of(Types.of(1, state.getClass()),
+    return new ComparedState(Types.of(1, state.getClass()),
         new ReplicatedState(0, 1, new TreeMap<>(), state), Lineage.EARLIER.at(log, 0), log,
-        () -> new HeapUse(0, megabytes << 20));
+        () -> new HeapUse(0, megabytes << 20)).view();
   }
 
   private String hash(Record state, int level) throws IOException {
@@ -80,8 +80,8 @@ class ComparedStateTest {
     Texts texts = new Texts(new TreeMap<>());
     String text = "x".repeat(length);
     IntStream.range(0, entries).forEach(key -> texts.all().put(key, text));
-    return ComparedState.of(TYPES, new ReplicatedState(0, 1, new TreeMap<>(), texts),
-        Lineage.EARLIER, null, () -> new HeapUse(0, megabytes << 20));
+    return new ComparedState(TYPES, new ReplicatedState(0, 1, new TreeMap<>(), texts),
+        Lineage.EARLIER, null, () -> new HeapUse(0, megabytes << 20)).view();
   }
 
   @ParameterizedTest

@@ -97,8 +97,8 @@ class ContainerTest {
       of("`singletonMap`", all -> Collections.singletonMap("a1", null)),
       of("`nCopies`", all -> Collections.nCopies(all.size(), "a1")),
       of("those of Guava and Kotlin", ContainerTest::ofKotlin),
-      of("", all -> ReadOnly.of(new LinkedHashSet<>(all))),
-      of("", all -> ReadOnly.of(map(new LinkedHashMap<>(), all))),
+      of("", all -> ReadOnly.ofLibrary(new LinkedHashSet<>(all))),
+      of("", all -> ReadOnly.ofLibrary(map(new LinkedHashMap<>(), all))),
 
       of("`unmodifiable…`", all -> Collections.unmodifiableList(new LinkedList<>(all))),
       of("`unmodifiable…`", all -> Collections.unmodifiableList(List.copyOf(all))),
