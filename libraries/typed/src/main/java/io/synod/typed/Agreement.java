@@ -13,10 +13,12 @@ import java.util.List;
  * @param highestAdopted the highest such number that any replica has reported
  */
 record Agreement(Layout layout, List<String> replicas, long adopted, long highestAdopted) {
-  void writeTo(Output out) {
+  byte[] encode() {
+    Output out = new Output(256, -1);
     new Note.OfLeader(layout, replicas).writeTo(out);
     out.writeVarLong(adopted, true);
     out.writeVarLong(highestAdopted, true);
+    return out.toBytes();
   }
 
   static Agreement readFrom(Input in) {

@@ -8,6 +8,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.codec.Announcement;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,23 +2,24 @@ package io.synod.typed;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.cache.Leases;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.ReplicatedState;
 import io.synod.typed.commit.Transactions;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /** One command while a replica applies it. All of it is equal at all replicas. For one thread. */
 public final class Execution {
   private final Types<?> types;
   private final Tables tables;
   private final StateMachine.Context log;
-  private final Repertoire allowed;
+  private final AllowedValues allowed;
   private ReplicatedState next;
 
   Execution(Types<?> types, Tables tables, ReplicatedState before, StateMachine.Context log) {
     this.types = types;
     this.tables = tables;
     this.log = log;
-    this.allowed = Repertoire.of(log);
+    this.allowed = AllowedValues.of(log);
     this.next = before.applied(log.tokenFloor());
   }
 
@@ -46,7 +47,7 @@ public final class Execution {
 
   /** Whether that value has no number, so that only {@link #encodeResult} suits every level. */
   public static boolean needsDeclaredType(Object value) {
-    return Undeclared.of(value).isPresent();
+    return Codec.isUndeclared(value);
   }
 
   /** A command for {@link #tryOut}, which may put its collections into the state. */
@@ -65,21 +66,8 @@ public final class Execution {
    * that only Synod changes.
    */
   public Object copyOfState() {
-    return types.use(codec -> {
-      List<RecordField> fields = codec.fieldsOf(types.state());
-      Object[] values = fields.stream().map(field -> field.held(next.state())).toArray();
-      int[] copied = IntStream.range(0, values.length).filter(i -> !isShared(values[i])).toArray();
-      Encoder out = new SnapshotEncoder(codec.forState(), next.version(), allowed)
-          .with(SnapshotEncoder.Orders.KEPT);
-      for (int i : copied) {
-        out.field(fields.get(i), values[i]);
-      }
-      Decoder in = new SnapshotDecoder(codec.forState(), out.toBytes());
-      for (int i : copied) {
-        values[i] = fields.get(i).codec().read(in);
-      }
-      return codec.serializerOf(types.state()).create(values);
-    });
+    return types.use(
+        codec -> codec.copy(next.state(), field -> !isShared(field), next.version(), allowed));
   }
 
   private static boolean isShared(Object field) {

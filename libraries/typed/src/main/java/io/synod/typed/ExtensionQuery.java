@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.codec.Announcement;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ExtensionQuery {
   /** The answer to the query behind that announcement; empty if it carries none. */
   static Optional<byte[]> answer(
       Types<?> types, byte[] announcement, UnaryOperator<byte[]> machine) {
-    return after(types.encode(COVER), announcement).map(query -> Codec.typeOf(types, query) == null
+    return after(types.encode(COVER), announcement).map(query -> types.typeOf(query) == null
         ? new byte[0] : joined(ANSWERED, machine.apply(query)));
   }
 

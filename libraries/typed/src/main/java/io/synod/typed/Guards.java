@@ -5,11 +5,11 @@ import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.cache.LeaseTimer;
 import io.synod.typed.cache.Leases;
+import io.synod.typed.codec.ReplicatedState;
 import io.synod.typed.commit.LockKeeper;
 import io.synod.typed.commit.Transactions;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The {@linkplain Guard guards} that a state has in one version. For one thread. */
 final class Guards {
@@ -19,17 +19,13 @@ final class Guards {
 
   /** A guard of a later version has no say yet, because other replicas may lack it. */
   Guards(Types<?> types, ReplicatedState now) {
-    ValueCodecs codecs = types.use(Codec::values);
-    List<RecordField> fields = Stream.of(types.state().getRecordComponents())
-        .map(field -> RecordField.of(field, codecs)).toList();
     if (now.state() instanceof Leases.In state) {
-      requireField(fields, state, state.leases());
+      requireField(types, state, state.leases());
     }
     if (now.state() instanceof Transactions.In state) {
-      requireField(fields, state, state.transactions());
+      requireField(types, state, state.transactions());
     }
-    all = fields.stream().filter(field -> field.since() <= now.version())
-        .map(field -> field.held(now.state()))
+    all = types.use(codec -> codec.fieldValues(now.state(), now.version()))
         .filter(Guard.class::isInstance).map(Guard.class::cast).toList();
     leases = all.stream().filter(Leases.class::isInstance).map(Leases.class::cast).findFirst()
         .map(LeaseTimer::new);
@@ -39,8 +35,9 @@ final class Guards {
   }
 
   /** Elsewhere it would give out leases or locks, and protect nothing. */
-  private static void requireField(List<RecordField> fields, Object state, Object guard) {
-    if (fields.stream().noneMatch(field -> field.held(state) == guard)) {
+  private static void requireField(Types<?> types, Object state, Object guard) {
+    if (types.use(codec -> codec.fieldValues(state, Integer.MAX_VALUE))
+        .noneMatch(field -> field == guard)) {
       throw new IllegalArgumentException("the " + guard.getClass().getSimpleName()
           + " must be a field of " + state.getClass().getSimpleName() + " itself");
     }

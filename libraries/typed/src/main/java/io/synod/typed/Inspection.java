@@ -1,6 +1,8 @@
 package io.synod.typed;
 
 import io.synod.api.replication.StateMachine;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Codec;
 import io.synod.typed.commit.Part;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -76,13 +78,13 @@ public record Inspection<S>(TypedStateMachine<S> machine) {
     Object value = own instanceof Part<?, ?> ? ((Part<S, ?>) own).prepare(state(), context)
         : ((Query<S, ?>) own).answer(state(), context);
     byte[] bytes = types().use(
-        codec -> codec.encodeResult(own, value, latestVersion(), Repertoire.FULL));
+        codec -> codec.encodeResult(own, value, latestVersion(), AllowedValues.FULL));
     return (R) asker.use(codec -> codec.decodeResult(question, bytes));
   }
 
   /** Whether its release can decode that question. */
   public boolean knows(Types<?> asker, Object question) {
     byte[] bytes = asker.encode(question);
-    return Codec.version(bytes) <= latestVersion() && Codec.typeOf(types(), bytes) != null;
+    return Codec.version(bytes) <= latestVersion() && types().typeOf(bytes) != null;
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.typed.codec.TypeLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,20 +40,10 @@ public final class Layout {
 
   /** All that the bytes of the active version can have, also {@link Extension}s. */
   static Layout forClients(Types<?> types, int active) {
-    ValueCodecs values = types.use(Codec::values);
     SortedMap<Integer, TypeLayout> all = new TreeMap<>();
     of(types).types.values().stream().filter(type -> type.since() <= active).forEach(type ->
-        all.put(type.number(), type.asSent(types.numbers().get(type.number()), values, active)));
+        all.put(type.number(), types.use(codec -> type.asSent(codec, active))));
     return new Layout(active, all);
-  }
-
-  static Layout compute(Types<?> types) {
-    ValueCodecs values = types.use(Codec::values);
-    SortedMap<Integer, TypeLayout> all = new TreeMap<>();
-    types.numbers().forEach(
-        (number, type) -> all.put(number, TypeLayout.of(number, type, types.state(), values)));
-    SealedTypes.withoutNumbers(types).forEach(Warnings::log);
-    return new Layout(types.version(), all);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.typed.codec.Announcement;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
-import io.synod.typed.TypeLayout.Part;
+import io.synod.typed.codec.TypeLayout;
+import io.synod.typed.codec.TypeLayout.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

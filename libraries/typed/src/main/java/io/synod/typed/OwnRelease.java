@@ -3,6 +3,9 @@ package io.synod.typed;
 import io.synod.api.format.Feature;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.ReplicatedState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +98,7 @@ final class OwnRelease {
    * there are none, unless the log is so old that the command may have been applied in this way.
    */
   byte[] event(Codec codec, Object event, int active, StateMachine.Context log) {
-    byte[] bytes = codec.encodeEvent(event, active, Repertoire.of(log));
+    byte[] bytes = codec.encodeEvent(event, active, AllowedValues.of(log));
     if (Codec.version(bytes) > active && Feature.COMPARED_EVENTS.isIn(log.logFormat())) {
       throw new OlderReleaseException("the event " + event.getClass().getSimpleName() + " "
           + Codec.tooNew(Codec.version(bytes), active)
@@ -107,6 +110,6 @@ final class OwnRelease {
   /** Those of these events that the active version has. */
   List<?> eventsOf(int active, List<?> events) {
     return active >= types.version() ? events : events.stream()
-        .filter(event -> types.use(Codec::values).since(event.getClass()) <= active).toList();
+        .filter(event -> types.use(codec -> codec.since(event.getClass())) <= active).toList();
   }
 }

@@ -5,6 +5,8 @@ import io.synod.api.node.ClusterAccess;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Announcement;
 import io.synod.typed.commit.OwnFinisher;
 import io.synod.typed.commit.Transactions;
 import java.nio.ByteBuffer;
@@ -88,7 +90,7 @@ final class Partner {
     return group.submit(encoded).thenApply(outcome -> {
       Object result = Requests.result(theirs, command, outcome);
       return new Outcome.Applied(((Outcome.Applied) outcome).instance(),
-          OWN.use(codec -> codec.encodeResult(command, result, 1, Repertoire.FULL)));
+          OWN.use(codec -> codec.encodeResult(command, result, 1, AllowedValues.FULL)));
     });
   }
 }

@@ -5,6 +5,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.codec.Codec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -74,7 +75,7 @@ public final class Replies {
   /** Completes with the reason if there is no layout. */
   private CompletableFuture<Optional<QueryFailedException>> learn(
       InstanceId at, RequestFailedException cause) {
-    if (types.later().isPresent() && Unknown.isCauseOf(cause)) { // no newer layout would help
+    if (types.later().isPresent() && Codec.lacksType(cause)) { // no newer layout would help
       return CompletableFuture.completedFuture(Optional.empty());
     }
     ReadMode mode = at.equals(InstanceId.NONE) ? ReadMode.LINEARIZABLE : ReadMode.STALE;

@@ -6,6 +6,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.codec.Codec;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +103,8 @@ public final class Requests {
     if (value instanceof Optional<?> optional) {
       return isImmutable(types, optional.orElse(null));
     } else if (value instanceof Record) {
-      return types.use(codec -> codec.fieldsOf(value.getClass())).stream()
-          .allMatch(field -> isImmutable(types, field.held(value)));
+      return types.use(codec -> codec.fieldValues(value, Integer.MAX_VALUE))
+          .allMatch(field -> isImmutable(types, field));
     }
     return !(value instanceof Collection<?> || value instanceof Map<?, ?>
         || value instanceof byte[]);

@@ -3,6 +3,8 @@ package io.synod.typed;
 import io.synod.api.log.Position;
 import io.synod.api.log.StateStream;
 import io.synod.typed.bytes.EntryStream;
+import io.synod.typed.codec.ReplicatedState;
+import io.synod.typed.codec.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -111,14 +113,15 @@ public final class StateCopy<S> {
     }
     byte[] snapshot = EntryStream.readBlock(in).orElseThrow(EOFException::new);
     try {
-      SnapshotFormat.Head head = new SnapshotFormat(types).head(snapshot);
-      Types<S> reading = head.agreement().map(Agreement::layout).map(types::reading).orElse(types);
-      if (head.version() > reading.version()) {
+      SnapshotReader reader = new SnapshotReader(new ByteArrayInputStream(snapshot));
+      Types<S> reading = reader.agreement(Agreement::readFrom).map(Agreement::layout)
+          .map(types::reading).orElse(types);
+      if (reader.version() > reading.version()) {
         throw new IllegalArgumentException(
-            "version " + head.version() + " of the application is active");
+            "version " + reader.version() + " of the application is active");
       }
-      return new Fields<>(reading, types.state().cast(new SnapshotFormat(reading)
-          .read(new ByteArrayInputStream(snapshot), same -> {}).state().state()));
+      ReplicatedState state = reader.state(reading.codecs()).state();
+      return new Fields<>(reading, types.state().cast(state.state()));
     } catch (IOException | RuntimeException e) {
       throw unreadable(e);
     }

@@ -3,6 +3,8 @@ package io.synod.typed;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
+import io.synod.typed.codec.ComparedState;
+import io.synod.typed.codec.FormatHistory;
 import java.util.Optional;
 
 /** For the artifacts that keep tables on disk. */
@@ -33,7 +35,7 @@ public final class StoredTables {
   public static SnapshotContent canonical(
       TypedStateMachine<?> machine, StateMachine.Context log, SortedBytes view) {
     Tables tables = machine.tables();
-    Lineage lineage = machine.lineageAt(log);
-    return out -> tables.writeCanonical(view, out, lineage);
+    FormatHistory history = machine.historyAt(log);
+    return out -> tables.writeCanonical(view, out, history);
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.typed.codec.TypeLayout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

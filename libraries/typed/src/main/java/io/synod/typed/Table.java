@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.typed.codec.StoredEntries;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -27,26 +28,22 @@ import java.util.function.BinaryOperator;
 public final class Table<K, V> {
   /** The entries of a snapshot or the initial state, until the table gets its place. */
   private Map<?, ?> unplaced;
-  private Optional<StoredEntries> stored = Optional.empty();
+  private final StoredEntries stored;
   private Tables.Place place;
 
-  Table(Map<?, ?> entries) {
+  Table(Map<?, ?> entries, StoredEntries stored) {
     this.unplaced = entries;
-  }
-
-  Table(StoredEntries entries) {
-    this.unplaced = Map.of();
-    this.stored = Optional.of(entries);
+    this.stored = stored;
   }
 
   /** For the initial state. It cannot be used itself: the state machine works with a copy. */
   public static <K, V> Table<K, V> empty() {
-    return new Table<>(Map.of());
+    return new Table<>(Map.of(), new StoredEntries());
   }
 
   /** As {@link #empty}, for an initial state in which the table has these entries. */
   public static <K, V> Table<K, V> of(Map<K, V> entries) {
-    return new Table<>(new LinkedHashMap<>(entries));
+    return new Table<>(new LinkedHashMap<>(entries), new StoredEntries());
   }
 
   /** The value of that key, if it has one. */
@@ -115,7 +112,7 @@ public final class Table<K, V> {
   }
 
   /** Further entries that belong there, unless they have been moved. */
-  Optional<StoredEntries> stored() {
+  StoredEntries stored() {
     return stored;
   }
 

@@ -1,37 +1,28 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
-import com.esotericsoftware.kryo.kryo5.io.Output;
-import io.synod.api.format.QuickHash;
 import io.synod.api.replication.CommandRejectedException;
-import io.synod.api.storage.ContentHash;
 import io.synod.typed.bytes.HeapBytes;
 import io.synod.typed.bytes.Overlay;
 import io.synod.typed.bytes.SortedBytes;
-import java.io.ByteArrayOutputStream;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.FormatHistory;
+import io.synod.typed.codec.StoredEntries;
+import io.synod.typed.codec.TableCodec;
 import java.io.OutputStream;
 import java.lang.reflect.RecordComponent;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/**
- * The tables of one state, in one store. A stored key is the position of the table's field in one
- * byte, and then its {@link KeyCodec} form.
- */
+/** The tables of one state, in one store. See {@link TableCodec} for their bytes. */
 final class Tables {
-  /** The first byte of a stored value. */
-  private static final byte AS_IN_COMMAND = 1;
-  private static final byte AS_IN_SNAPSHOT = 2;
-
   private final List<Place> places = new ArrayList<>();
   private final Types<?> types;
   private final SortedBytes.Store store;
@@ -39,8 +30,8 @@ final class Tables {
   private final Source source;
   private final Overlay ofCommand;
   private Access access = Access.READ;
-  /** That of the last command. Before, entries come from a state that could hold them. */
-  private Repertoire repertoire = Repertoire.FULL;
+  /** Those of the last command. Before, entries come from a state that could hold them. */
+  private AllowedValues allowedValues = AllowedValues.FULL;
   private boolean used;
   /** The highest version of the application that an entry has needed since the last restore. */
   private int version = 1;
@@ -61,14 +52,13 @@ final class Tables {
     RecordComponent[] fields = types.state().getRecordComponents();
     for (int i = 0; i < fields.length; i++) {
       if (fields[i].getType() == Table.class) {
-        ValueCodecs codecs = types.use(Codec::values);
-        Place place = new Place(i, fields[i], codecs);
+        Place place = new Place(i);
         places.add(place);
-        Table<?, ?> table = (Table<?, ?>) RecordField.of(fields[i], codecs).held(state);
+        Table<?, ?> table = (Table<?, ?>) place.codec.tableIn(state);
         Map<?, ?> entries = table.moveTo(place);
         if (source != Source.STORE) {
           fill(i, entries);
-          table.stored().ifPresent(stored -> stored.moveTo(store::put));
+          table.stored().moveTo(store::put);
         }
       } else {
         requireNoEntries(i, fields[i]);
@@ -81,10 +71,10 @@ final class Tables {
     Place place = places.stream().filter(one -> one.number == field).findFirst().orElseThrow();
     entries.forEach((key, value) -> {
       if (key == null || value == null) {
-        throw new IllegalArgumentException(place.name + " contains null, which a table cannot:"
+        throw new IllegalArgumentException(place.name() + " contains null, which a table cannot:"
             + " remove that entry before the map becomes a table");
       }
-      store.put(place.key(key), place.encode(value));
+      store.put(place.codec.encodeKey(key), place.codec.encode(value, allowedValues));
     });
   }
 
@@ -95,13 +85,6 @@ final class Tables {
       places.forEach(one -> store.scan(one.first(), one.end(), (key, value) -> keys.add(key)));
       keys.forEach(key -> store.put(key, null));
     }
-  }
-
-  static Object decode(AppKryo kryo, ValueCodec values, byte[] stored) {
-    Decoder in = stored[0] == AS_IN_SNAPSHOT
-        ? new SnapshotDecoder(kryo, stored) : new Decoder(kryo, stored);
-    in.setPosition(1);
-    return values.read(in);
   }
 
   /** Whether a command has run, even if it was rejected. */
@@ -133,12 +116,12 @@ final class Tables {
   }
 
   /** Runs a command. Its changes reach the store only if it returns. */
-  <T> T change(Access allowed, Repertoire values, Supplier<T> command) {
+  <T> T change(Access allowed, AllowedValues values, Supplier<T> command) {
     used = true;
     if (places.isEmpty()) {
       return command.get();
     }
-    repertoire = values;
+    allowedValues = values;
     int versionBefore = version;
     access = allowed;
     try {
@@ -177,47 +160,23 @@ final class Tables {
   }
 
   /** Writes the same bytes for equal tables in a view of the store. Any thread. */
-  void writeCanonical(SortedBytes view, OutputStream stream, Lineage lineage) {
-    Output out = new Output(stream);
-    for (Place place : places) {
-      long[] contentAndOrders = {0, 0};
-      view.scan(place.first(), place.end(), (key, stored) -> types.use(codec -> {
-        CanonicalEncoder value = new CanonicalEncoder(codec.forState(), lineage, false);
-        byte[] bytes = place.write(value, AS_IN_COMMAND, place.decode(stored));
-        out.writeBytes(key);
-        out.writeBytes(bytes);
-        contentAndOrders[0] += QuickHash.append(QuickHash.of(key), QuickHash.of(bytes));
-        contentAndOrders[1] += value.orders();
-        return true;
-      }));
-      if (lineage != Lineage.EARLIER && stream instanceof ContentHash.Parts parts) {
-        parts.add(new ContentHash.Part(types.state().getSimpleName() + "." + place.name,
-            contentAndOrders[0], contentAndOrders[1]));
-      }
-    }
-    out.flush();
+  void writeCanonical(SortedBytes view, OutputStream stream, FormatHistory history) {
+    places.forEach(place -> place.codec.writeCanonical(view, stream, history));
   }
 
   /** The part of the store that belongs to one table. */
   final class Place {
     private final int number;
-    private final String name;
-    private final int since;
-    private final KeyCodec keys;
-    private final ValueCodec keysAsValues;
-    private final ValueCodec values;
+    private final TableCodec codec;
 
-    Place(int number, RecordComponent field, ValueCodecs codecs) {
+    Place(int number) {
       this.number = number;
-      this.name = TypeLayout.name(field, field.getName());
-      this.since = RecordSerializer.since(field);
-      this.keys = KeyCodec.of(ValueCodecs.argument(field.getGenericType(), 0));
-      this.keysAsValues = codecs.of(ValueCodecs.argument(field.getGenericType(), 0));
-      this.values = codecs.of(ValueCodecs.argument(field.getGenericType(), 1));
+      this.codec =
+          new TableCodec(types.codecs(), number, needed -> version = Math.max(version, needed));
     }
 
     String name() {
-      return name;
+      return codec.name();
     }
 
     boolean isOnDisk() {
@@ -238,38 +197,30 @@ final class Tables {
     }
 
     Optional<Object> get(Object key) {
-      return Optional.ofNullable(ofCommand.get(key(key))).map(this::decode);
+      return Optional.ofNullable(ofCommand.get(codec.encodeKey(key))).map(codec::decode);
     }
 
     /** A null value deletes the key. */
     void put(Object key, Object value) {
       if (access == Access.READ) {
-        throw new IllegalStateException("only a command may change the table " + name);
+        throw new IllegalStateException("only a command may change the table " + name());
       } else if (access == Access.PREPARE) {
-        throw new CommandRejectedException("prepare() may not change the table " + name
+        throw new CommandRejectedException("prepare() may not change the table " + name()
             + ", because the transaction can still abort: make the change in commit()");
       }
-      ofCommand.put(key(key), value == null ? null : encode(value));
+      ofCommand.put(
+          codec.encodeKey(key), value == null ? null : codec.encode(value, allowedValues));
       if (value != null && version < types.version()) {
-        version = Math.max(version, versionOf(key));
+        version = Math.max(version, codec.versionOf(key));
       }
-    }
-
-    private int versionOf(Object key) {
-      return types.use(codec -> {
-        Encoder out = new Encoder(codec.forState());
-        out.uses(since);
-        keysAsValues.write(out, key);
-        return out.version();
-      });
     }
 
     Map<Object, Object> scan(Optional<?> from, Optional<?> to, int limit) {
       Map<Object, Object> found = new LinkedHashMap<>();
       if (limit > 0) {
-        ofCommand.scan(from.map(this::key).orElse(first()), to.map(this::key).orElse(end()),
-            (key, value) -> {
-              found.put(decodeKey(key), decode(value));
+        ofCommand.scan(from.map(codec::encodeKey).orElse(first()),
+            to.map(codec::encodeKey).orElse(end()), (key, value) -> {
+              found.put(codec.decodeKey(key), codec.decode(value));
               return found.size() < limit;
             });
       }
@@ -282,7 +233,7 @@ final class Tables {
         if (key[0] == (byte) number) {
           Map.Entry<Object, Object> entry;
           try {
-            entry = Map.entry(decodeKey(key), decode(value));
+            entry = Map.entry(codec.decodeKey(key), codec.decode(value));
           } catch (KryoException e) {
             throw StateCopy.unreadable(e);
           }
@@ -291,56 +242,12 @@ final class Tables {
       };
     }
 
-    private Object decodeKey(byte[] key) {
-      return keys.reader().apply(ByteBuffer.wrap(key).position(1));
-    }
-
     private byte[] first() {
       return Tables.first(number);
     }
 
     private byte[] end() {
       return Tables.first(number + 1);
-    }
-
-    private byte[] key(Object key) {
-      ByteArrayOutputStream out = new ByteArrayOutputStream();
-      out.write(number);
-      keys.writer().accept(out, Objects.requireNonNull(key, "a table has no null keys"));
-      return out.toByteArray();
-    }
-
-    /** Collections keep their kinds as in the heap, unless no snapshot could restore them. */
-    private byte[] encode(Object value) {
-      return types.use(codec -> {
-        try {
-          SnapshotEncoder out = new SnapshotEncoder(codec.forState(), 1, repertoire, name);
-          byte[] bytes = encode(out.with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
-          out.changes().forEach(types::warnOnce);
-          return bytes;
-        } catch (IllegalArgumentException e) {
-          byte[] bytes = encode(new Encoder(codec.forState(), repertoire), AS_IN_COMMAND, value);
-          types.warnOnce("the table " + name + " gives the collections of a value the kinds of"
-              + " their fields, because " + e.getMessage());
-          return bytes;
-        }
-      });
-    }
-
-    private byte[] encode(Encoder out, byte form, Object value) {
-      byte[] bytes = write(out, form, value);
-      version = Math.max(version, out.version());
-      return bytes;
-    }
-
-    private byte[] write(Encoder out, byte form, Object value) {
-      out.writeByte(form);
-      values.write(out, value);
-      return out.toBytes();
-    }
-
-    private Object decode(byte[] value) {
-      return types.use(codec -> Tables.decode(codec.forState(), values, value));
     }
   }
 }

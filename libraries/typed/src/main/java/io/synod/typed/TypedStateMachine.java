@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
 import io.synod.api.heap.HeapUse;
@@ -18,6 +17,17 @@ import io.synod.api.replication.UnskippableCommandException;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
 import io.synod.typed.cache.Leases;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Announcement;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.ComparedState;
+import io.synod.typed.codec.FormatHistory;
+import io.synod.typed.codec.InitialCopy;
+import io.synod.typed.codec.InitialState;
+import io.synod.typed.codec.RefusedByApplicationException;
+import io.synod.typed.codec.ReplicatedState;
+import io.synod.typed.codec.SnapshotReader;
+import io.synod.typed.codec.SnapshotWriter;
 import io.synod.typed.commit.AskWhereabouts;
 import io.synod.typed.commit.BackupHold;
 import io.synod.typed.commit.OwnFinisher;
@@ -31,11 +41,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +82,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private final Layout layout;
   private final OwnRelease release;
   private final InitialState origin;
-  private final SnapshotFormat snapshots;
+  private final SnapshotWriter snapshots;
   private final Optional<SortedBytes.Store> disk;
   private Tables tables;
   private Guards guards;
@@ -80,10 +90,10 @@ public final class TypedStateMachine<S> implements StateMachine {
   private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
   /** For an import. Empty as soon as this machine runs with its copy, or has another state. */
-  private Optional<InitialEncoder.Original> original;
-  /** For snapshots: that of the last applied command, so that all replicas write equal bytes. */
-  private Repertoire repertoire;
-  private Lineage lineage = Lineage.EARLIER;
+  private Optional<InitialCopy> initialCopy;
+  /** For snapshots: those of the last applied command, so that all replicas write equal bytes. */
+  private AllowedValues allowedValues;
+  private FormatHistory history = FormatHistory.EARLIER;
   /** As of the last snapshot that was written or restored. */
   private volatile long heapBytes;
   /** Empty until the first note. */
@@ -108,32 +118,33 @@ public final class TypedStateMachine<S> implements StateMachine {
       Types<S> types, S initial, Optional<SortedBytes.Store> disk, Tables.Source entries) {
     this.disk = disk;
     this.types = types;
-    this.codecOfLoop = types.codecOfLoop();
+    this.codecOfLoop = types.codecs().ofLoop();
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
-    this.snapshots = new SnapshotFormat(types);
-    InitialEncoder.Copy copy =
-        InitialEncoder.copy(types, new ReplicatedState(0, 1, new TreeMap<>(), initial));
+    this.snapshots = new SnapshotWriter(types.codecs());
+    InitialCopy copy = types.use(
+        codec -> new InitialCopy(codec, new ReplicatedState(0, 1, new TreeMap<>(), initial)));
     this.now = copy.state();
-    this.repertoire = copy.needs();
-    this.original = Optional.of(copy.original());
-    this.origin = new InitialState(types, layout, now.state());
+    this.allowedValues = copy.needs();
+    this.initialCopy = Optional.of(copy);
+    this.origin = new InitialState(types.codecs(), now.state());
     this.tables = new Tables(types, now.state(), disk, entries);
     this.guards = new Guards(types, now);
   }
 
   @Override
   public Optional<byte[]> describeOrigin() {
-    return Optional.of(origin.describe());
+    return Optional.of(origin.describe(layout.toString()));
   }
 
   @Override
   public void acceptOrigin(byte[] ofCluster) {
     keepCopy();
-    Map<Integer, Object> reordered = origin.accept(ofCluster, tables);
-    if (!reordered.isEmpty() && now.number() == 0) {
-      now = new ReplicatedState(0, now.version(), now.announced(),
-          types.use(codec -> codec.serializerOf(types.state()).with(state(), reordered)));
+    UnaryOperator<Object> reorder = origin.accept(ofCluster,
+        text -> layout.conflicts(Layout.parse(text), 1).isEmpty(),
+        tables.wereUsed() ? null : tables::fill);
+    if (now.number() == 0) {
+      now = new ReplicatedState(0, now.version(), now.announced(), reorder.apply(state()));
       guards = new Guards(types, now);
     }
   }
@@ -158,21 +169,21 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
-    byte[] result = lineage == Lineage.EARLIER
-        ? applyInEarlierLineage(context, command) : applyOrReject(context, command);
-    if (repertoire != Repertoire.of(context)) { // with G1, the store costs a fence
-      repertoire = Repertoire.of(context);
+    byte[] result = history == FormatHistory.EARLIER
+        ? applyBeforeExactSnapshots(context, command) : applyOrReject(context, command);
+    if (allowedValues != AllowedValues.of(context)) { // with G1, the store costs a fence
+      allowedValues = AllowedValues.of(context);
     }
     return result;
   }
 
-  private byte[] applyInEarlierLineage(Context context, ByteBuffer command) {
+  private byte[] applyBeforeExactSnapshots(Context context, ByteBuffer command) {
     keepCopy();
-    lineage = lineageAt(context);
+    history = historyAt(context);
     try {
       return applyOrReject(context, command);
     } catch (CommandRejectedException e) {
-      lineage = Lineage.EARLIER; // a rejection changes nothing
+      history = FormatHistory.EARLIER; // a rejection changes nothing
       throw e;
     }
   }
@@ -185,7 +196,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       return applyOrdinary(command(decoded), context);
     } else if (decoded instanceof Announcement announcement) {
       announce(announcement, context.logFormat());
-      return result(announcement, now.version(), Repertoire.BASIC);
+      return result(announcement, now.version(), AllowedValues.BASIC);
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
@@ -210,7 +221,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private byte[] applyOrdinary(Command<S, ?> command, Context log) {
     guards.check(command, log);
     ReplicatedState next = now.applied(log.tokenFloor());
-    Object result = tables.change(Tables.Access.WRITE, Repertoire.of(log),
+    Object result = tables.change(Tables.Access.WRITE, AllowedValues.of(log),
         () -> RunningCommand.run(
             log::wantMembers, () -> command.apply(state(), next.context(log.timeMillis()))));
     now = next;
@@ -220,7 +231,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
     Execution execution = new Execution(types, tables, now, context);
     Object result = tables.change(
-        access(content, context), Repertoire.of(context), () -> apply(content, execution));
+        access(content, context), AllowedValues.of(context), () -> apply(content, execution));
     if (whole instanceof Wrapping<?>) {
       apply(whole, execution);
     }
@@ -229,13 +240,13 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] outcome(Command<S, ?> command, Object result, Context log) {
-    return withoutOrders(log, () -> result(command, result, Repertoire.of(log)));
+    return withoutOrders(log, () -> result(command, result, AllowedValues.of(log)));
   }
 
-  /** Returns these bytes. See {@link Lineage#UPGRADED} for what the replicas compare. */
+  /** Returns these bytes. See {@link FormatHistory#UPGRADED} for what the replicas compare. */
   private byte[] withoutOrders(Context log, Supplier<byte[]> encoding) {
     byte[] bytes = encoding.get();
-    if (lineage == Lineage.UPGRADED && log instanceof ComparedOutcomes outcomes) {
+    if (history == FormatHistory.UPGRADED && log instanceof ComparedOutcomes outcomes) {
       codecOfLoop.get().withoutOrders(encoding).ifPresent(outcomes::compareNextAs);
     }
     return bytes;
@@ -415,7 +426,7 @@ public final class TypedStateMachine<S> implements StateMachine {
    */
   @Override
   public boolean isForMembers(byte[] command) {
-    return Codec.isAnnouncement(command) || isForMembers(Codec.typeOf(types, command));
+    return Codec.isAnnouncement(command) || isForMembers(types.typeOf(command));
   }
 
   private static boolean isForMembers(Class<?> command) {
@@ -459,7 +470,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (obstacle.isPresent()) {
       return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
     } else if (decoded instanceof AskWhereabouts) {
-      return result(decoded, Whereabouts.of(context, access), Repertoire.BASIC);
+      return result(decoded, Whereabouts.of(context, access), AllowedValues.BASIC);
     }
     Supplier<byte[]> answer = () -> {
       Object value = query(decoded).answer(state(), now.context(context.timeMillis()));
@@ -474,38 +485,29 @@ public final class TypedStateMachine<S> implements StateMachine {
         : OptionalLong.empty();
   }
 
-  /** Writes format 1, which release a8a64b76 reads, as long as that loses nothing. */
   @Override
   public SnapshotContent snapshot() {
     if (disk.isPresent()) { // tables in the heap are checked while they are encoded
-      SnapshotFormat.requireActive(tables.version(), now.version());
+      SnapshotWriter.requireActive(tables.version(), now.version());
     }
-    if (agreement.isPresent() || repertoire == Repertoire.FULL || lineage != Lineage.EARLIER) {
-      SnapshotFormat.Writer writer = snapshots.capture(now, agreement, repertoire,
-          Inspection.isComparing() ? Lineage.EARLIER : lineage, SnapshotEncoder.Orders.KEPT);
-      return out -> heapBytes = writer.writeTo(out);
+    if (agreement.isEmpty() && allowedValues != AllowedValues.FULL
+        && history == FormatHistory.EARLIER) {
+      return snapshots.captureEarliest(now, besideOlderSynod, disk.isPresent());
     }
-    SnapshotFormat.Encoded whole = snapshots.encode(now, agreement, repertoire);
-    if (besideOlderSynod && whole.beyondContent().isPresent()) {
-      throw new IllegalStateException(whole.beyondContent().get() + ", and "
-          + Feature.NOTES.refusal("a snapshot that keeps this"));
-    }
-    Optional<byte[]> plain = whole.beyondContent().isEmpty() && disk.isEmpty()
-        ? Optional.of(types.encode(now)) : Optional.empty();
-    return out -> {
-      snapshots.requireRestorable(whole.bytes(), plain);
-      out.write(plain.orElse(whole.bytes()));
-    };
+    boolean isComparing = Inspection.isComparing();
+    SnapshotWriter.Captured rest = snapshots.capture(now, agreement.map(Agreement::encode),
+        allowedValues, isComparing ? FormatHistory.EARLIER : history, !isComparing);
+    return out -> heapBytes = rest.writeTo(out);
   }
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
     return Optional.of(
-        new ComparedState(types, now, lineageAt(context), context, HeapUse::now).view());
+        new ComparedState(types.codecs(), now, historyAt(context), context, HeapUse::now).view());
   }
 
-  Lineage lineageAt(Context log) {
-    return lineage.at(log, now.number());
+  FormatHistory historyAt(Context log) {
+    return history.at(log, now.number());
   }
 
   @Override
@@ -514,16 +516,13 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private void keepCopy() {
-    original.ifPresent(given -> given.warnings().forEach(types::warnOnce));
-    original = Optional.empty();
+    initialCopy.ifPresent(InitialCopy::warnOfLosses);
+    initialCopy = Optional.empty();
   }
 
   /** The copy has split shared objects, and changed classes. So a snapshot takes its place. */
   private void prepareImport(int level) throws IOException {
-    if (original.isEmpty()) {
-      return;
-    }
-    Optional<InputStream> snapshot = snapshots.ofImport(original.get(), level);
+    Optional<InputStream> snapshot = initialCopy.flatMap(copy -> copy.forImport(snapshots, level));
     if (snapshot.isPresent()) {
       restore(snapshot.get());
     }
@@ -535,32 +534,31 @@ public final class TypedStateMachine<S> implements StateMachine {
   public Optional<InputStream> openState(Context context) {
     Optional<Agreement> forOlder = now.version() == 1 ? Optional.empty()
         : Optional.of(new Agreement(Layout.forClients(types, now.version()), List.of(), 0, 0));
-    return Optional.of(
-        StateCopy.streamOf(snapshots.encode(now, forOlder, Repertoire.FULL).bytes()));
+    return Optional.of(StateCopy.streamOf(snapshots.encode(now, forOlder.map(Agreement::encode))));
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
     try {
-      SnapshotFormat.Restored restored = snapshots.read(snapshot, head -> {
-        release.requireFit(head.version(), head.agreement());
-        releaseState();
-      });
-      advance(restored.state(), restored.agreement());
-      repertoire = restored.repertoire();
-      lineage = restored.lineage();
+      SnapshotReader reader = new SnapshotReader(snapshot);
+      Optional<Agreement> agreed = reader.agreement(Agreement::readFrom);
+      release.requireFit(reader.version(), agreed);
+      releaseState();
+      SnapshotReader.Restored restored = reader.state(types.codecs());
+      advance(restored.state(), agreed);
+      allowedValues = restored.allowed();
+      history = restored.history();
       heapBytes = restored.heapBytes();
       tables = new Tables(types, now.state(), disk, Tables.Source.SNAPSHOT);
       guards = new Guards(types, now);
     } catch (RuntimeException e) {
-      throw new IOException("cannot read the snapshot: " + e.getMessage()
-          + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);
+      throw SnapshotReader.failure(e);
     }
   }
 
   /** The heap need not hold two states. If the restore fails, the replica stops anyway. */
   private void releaseState() {
-    original = Optional.empty();
+    initialCopy = Optional.empty();
     if (tables != null) {
       tables.dropInitialEntries();
     }
@@ -569,7 +567,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     guards = null;
   }
 
-  private byte[] result(Object request, Object result, Repertoire allowed) {
+  private byte[] result(Object request, Object result, AllowedValues allowed) {
     return codecOfLoop.get().encodeResult(request, result, now.version(), allowed);
   }
 

@@ -1,6 +1,14 @@
 package io.synod.typed;
 
 import io.synod.api.log.AppliedCommand;
+import io.synod.typed.codec.AllowedValues;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.Codecs;
+import io.synod.typed.codec.OwnValue;
+import io.synod.typed.codec.Schema;
+import io.synod.typed.codec.Schema.Block;
+import io.synod.typed.codec.TypeLayout;
+import io.synod.typed.commit.Extensions;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -9,10 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +45,8 @@ import java.util.stream.Stream;
 public final class Types<S> {
   private static final int MAX_NUMBER = 1_000_000;
   private static final int MAX_VERSION = 0xffff;
+  private static final Schema.TableAccess TABLES = new Schema.TableAccess(
+      Table::new, Table::inHeap, Table::isOnDisk, (table, active) -> table.place().stored(active));
 
   private final Class<S> state;
   private final int version;
@@ -48,9 +56,7 @@ public final class Types<S> {
   private final Map<Class<?>, OwnValue<?>> values;
   private final Optional<Layout> later;
   private final AtomicReference<Layout> layout = new AtomicReference<>();
-  private final AccessOrders accessOrders = new AccessOrders();
-  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
-  private final CodecPool codecs = new CodecPool(() -> new Codec(this));
+  private final Codecs codecs;
 
   /**
    * Reads a value for {@link #addValue}.
@@ -63,28 +69,19 @@ public final class Types<S> {
     T parse(byte[] bytes) throws IOException;
   }
 
-  /** The types of a building block, its field in the state, and the first value of that. */
-  record Block(List<Class<?>> types, RecordComponent field, Supplier<? extends Record> initial) {}
-
   private Types(Class<S> state, int version, boolean announcesItself,
-      SortedMap<Integer, Class<?>> numbers, List<Block> blocks, Map<Class<?>, OwnValue<?>> values) {
+      SortedMap<Integer, Class<?>> numbers, List<Block> blocks, Map<Class<?>, OwnValue<?>> values,
+      Optional<Layout> later) {
     this.state = state;
     this.version = version;
     this.announcesItself = announcesItself;
     this.numbers = numbers;
     this.blocks = blocks;
     this.values = values;
-    this.later = Optional.empty();
-  }
-
-  private Types(Types<S> own, Layout later) {
-    this.state = own.state;
-    this.version = later.version();
-    this.announcesItself = own.announcesItself;
-    this.numbers = own.numbers;
-    this.blocks = own.blocks;
-    this.values = own.values;
-    this.later = Optional.of(later);
+    this.later = later;
+    this.codecs = new Codecs(new Schema(state, version, numbers,
+        Extensions.of(numbers.values(), later.isPresent()), blocks, values,
+        later.map(known -> known.types().values()).orElse(List.of()), TABLES));
   }
 
   /**
@@ -92,7 +89,8 @@ public final class Types<S> {
    * new replica gets them from a snapshot.
    */
   public static <S extends Record> Types<S> of(int number, Class<S> state) {
-    return new Types<>(state, 1, true, new TreeMap<>(), List.of(), Map.of()).add(number, state);
+    return new Types<>(state, 1, true, new TreeMap<>(), List.of(), Map.of(), Optional.empty())
+        .add(number, state);
   }
 
   /**
@@ -103,14 +101,9 @@ public final class Types<S> {
   public Types<S> add(int number, Class<?> type) {
     if (!type.isRecord() && !type.isEnum()) {
       throw new IllegalArgumentException(type + " is neither a record nor an enum: "
-          + (isBuiltIn(type) || type.isInterface() ? "it needs no number" : "use addValue"));
+          + (Schema.isBuiltIn(type) || type.isInterface() ? "it needs no number" : "use addValue"));
     }
     return with(number, type, values);
-  }
-
-  private boolean isBuiltIn(Class<?> type) {
-    return ValueCodecs.OF_JDK.containsKey(type)
-        || new ValueCodecs(this).scalars().containsKey(type);
   }
 
   /**
@@ -134,11 +127,11 @@ public final class Types<S> {
   /** The same for a class that version {@code since} of the application adds; see {@link Since}. */
   public <T> Types<S> addValue(
       int number, Class<T> type, int since, Function<? super T, byte[]> writer, Parser<T> parser) {
-    if (isBuiltIn(type)) {
+    if (Schema.isBuiltIn(type)) {
       throw new IllegalArgumentException(type.getName() + " needs no number");
     }
     Map<Class<?>, OwnValue<?>> more = new HashMap<>(values);
-    more.put(type, new OwnValue<>(type, since, writer, parser));
+    more.put(type, new OwnValue<>(type, since, writer, parser::parse));
     return with(number, type, Map.copyOf(more));
   }
 
@@ -153,7 +146,7 @@ public final class Types<S> {
     }
     SortedMap<Integer, Class<?>> more = new TreeMap<>(numbers);
     more.put(number, type);
-    return new Types<>(state, version, announcesItself, more, blocks, allValues);
+    return new Types<>(state, version, announcesItself, more, blocks, allValues, later);
   }
 
   /**
@@ -183,9 +176,10 @@ public final class Types<S> {
         .orElseThrow(() -> new IllegalArgumentException(
             state.getSimpleName() + " has no field of the type " + block.getSimpleName()));
     List<Block> more = new ArrayList<>(blocks);
-    more.add(new Block(List.copyOf(types), field, initial));
-    return new Types<>(
-        state, version, announcesItself, addAll(first, types).numbers, List.copyOf(more), values);
+    more.add(new Block(Stream.concat(types.stream(), Extensions.of(types, false).values().stream())
+        .toList(), field, initial));
+    return new Types<>(state, version, announcesItself, addAll(first, types).numbers,
+        List.copyOf(more), values, later);
   }
 
   /** The version of this release of the application; 1 without this call. See {@link Since}. */
@@ -193,7 +187,7 @@ public final class Types<S> {
     if (number < 1 || number > MAX_VERSION) {
       throw new IllegalArgumentException("version " + number + ": use 1 to " + MAX_VERSION);
     }
-    return new Types<>(state, number, announcesItself, numbers, blocks, values);
+    return new Types<>(state, number, announcesItself, numbers, blocks, values, later);
   }
 
   /**
@@ -202,7 +196,7 @@ public final class Types<S> {
    * for each replica. A new cluster or group begins with version 1, too.
    */
   public Types<S> announcedManually() {
-    return new Types<>(state, version, false, numbers, blocks, values);
+    return new Types<>(state, version, false, numbers, blocks, values, later);
   }
 
   /**
@@ -233,7 +227,7 @@ public final class Types<S> {
    */
   public List<Object> events(AppliedCommand applied) {
     return applied.events().stream()
-        .map(event -> use(codec -> codec.decode(Object.class, event, version, Repertoire.FULL)))
+        .map(event -> use(codec -> codec.decode(Object.class, event, version, AllowedValues.FULL)))
         .toList();
   }
 
@@ -247,8 +241,15 @@ public final class Types<S> {
     return codecs.use(user);
   }
 
-  Supplier<Codec> codecOfLoop() {
-    return codecs.ofLoop();
+  Codecs codecs() {
+    return codecs;
+  }
+
+  /** The numbered record that these bytes would be decoded as; null if there is none. */
+  Class<?> typeOf(byte[] bytes) {
+    int number = Codec.numberOf(bytes);
+    return number >= Extensions.FIRST && number < Extensions.FIRST + Extensions.TYPES.size()
+        ? Extensions.TYPES.get(number - Extensions.FIRST) : numbers.get(number);
   }
 
   /** The version of this release of the application. */
@@ -258,7 +259,8 @@ public final class Types<S> {
 
   /** Types with which a client reads what a cluster with that layout sends. */
   Types<S> reading(Layout ofCluster) {
-    return ofCluster.version() > version ? new Types<>(this, ofCluster) : this;
+    return ofCluster.version() <= version ? this : new Types<>(state, ofCluster.version(),
+        announcesItself, numbers, blocks, values, Optional.of(ofCluster));
   }
 
   /** Present in a result of {@link #reading}, if the cluster has a later version. */
@@ -268,25 +270,6 @@ public final class Types<S> {
 
   boolean announcesItself() {
     return announcesItself;
-  }
-
-  AccessOrders accessOrders() {
-    return accessOrders;
-  }
-
-  /** Once for all groups that have these types. */
-  void warnOnce(String text) {
-    if (warnings.add(text)) {
-      Warnings.log(text);
-    }
-  }
-
-  List<Block> blocks() {
-    return blocks;
-  }
-
-  Map<Class<?>, OwnValue<?>> ownValues() {
-    return values;
   }
 
   Class<S> state() {
@@ -299,6 +282,7 @@ public final class Types<S> {
 
   /** Computed once, because each replica of a host asks for it. */
   Layout layout() {
-    return layout.updateAndGet(known -> known == null ? Layout.compute(this) : known);
+    return layout.updateAndGet(known -> known != null ? known
+        : new Layout(version, use(TypeLayout::allOf)));
   }
 }

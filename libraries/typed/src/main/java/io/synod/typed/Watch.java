@@ -3,6 +3,7 @@ package io.synod.typed;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.codec.Codec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.codec.Codec;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

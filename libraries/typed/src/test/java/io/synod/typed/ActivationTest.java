@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.Outcome;
+import io.synod.typed.codec.Announcement;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.api.format.Feature;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.Internals;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.FutureTask;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CodecTest {
   private static final Types<Order> TYPES = Types.of(1, Order.class);
 
-  private final Codec codec = new Codec(TYPES);
+  private final Codec codec = Internals.newCodec(TYPES);
 
   record Order(String text, long amount, double price, @Since(2) int later) {}
 
@@ -30,18 +32,18 @@ class CodecTest {
       decode(codec, whole, 2);
 
       assertThat(catchThrowable(() -> decode(codec, cut, 2)))
-          .hasMessage(catchThrowable(() -> decode(new Codec(TYPES), cut, 2)).getMessage());
+          .hasMessage(catchThrowable(() -> decode(Internals.newCodec(TYPES), cut, 2)).getMessage());
     }
   }
 
   @Test
   void groupsShareTheCodecOfALoopWithNoOtherThread() throws Exception {
-    Supplier<Codec> ofGroup = TYPES.codecOfLoop();
+    Supplier<Codec> ofGroup = TYPES.codecs().ofLoop();
     Codec here = ofGroup.get();
     FutureTask<Codec> elsewhere = new FutureTask<>(ofGroup::get);
     new Thread(elsewhere).start();
 
-    assertThat(here).isSameAs(TYPES.codecOfLoop().get()).isNotSameAs(elsewhere.get());
+    assertThat(here).isSameAs(TYPES.codecs().ofLoop().get()).isNotSameAs(elsewhere.get());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.synod.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.replication.Outcome;
+import io.synod.typed.codec.AllowedValues;
 import java.io.IOException;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ class ComparedBytesTest {
   void aNewEnumInAGenericFieldIsRejectedAlikeByBothReleases() {
     Types<Shelf> later = TYPES.version(2).add(8, Size.class);
     Show show = new Show(Size.BIG);
-    byte[] ofEarlierSynod = later.use(codec -> codec.encode(show, 2, Repertoire.BASIC));
+    byte[] ofEarlierSynod = later.use(codec -> codec.encode(show, 2, AllowedValues.BASIC));
     for (byte[] command : List.of(later.encode(show), ofEarlierSynod)) {
       assertThat(filled(later).apply(command)).isInstanceOf(Outcome.Rejected.class)
           .isEqualTo(filled(TYPES).apply(command));

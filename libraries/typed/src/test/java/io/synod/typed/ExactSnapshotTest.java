@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.format.Feature;
 import io.synod.api.storage.ContentHash;
 import io.synod.testkit.fuzz.Fuzz;
+import io.synod.typed.codec.Internals;
+import io.synod.typed.codec.SnapshotReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -162,8 +164,8 @@ class ExactSnapshotTest {
 
   @Test
   void newBytesWaitForTheLevel() throws IOException {
-    assertThat(Codec.format(holding(EXACT - 1).snapshot())).isEqualTo(3);
-    assertThat(Codec.format(holding(EXACT).snapshot())).isEqualTo(4);
+    assertThat(SnapshotReader.formatOf(holding(EXACT - 1).snapshot())).isEqualTo(3);
+    assertThat(SnapshotReader.formatOf(holding(EXACT).snapshot())).isEqualTo(4);
   }
 
   @Test
@@ -320,7 +322,7 @@ class ExactSnapshotTest {
 
   @Test
   void aSnapshotDoesNotWriteToTheState() throws IOException {
-    for (int size : List.of(3, 2 * AccessOrders.LARGE)) {
+    for (int size : List.of(3, 2 * Internals.LARGE_MAP)) {
       Map<Integer, Integer> cache = new LinkedHashMap<>(4, 0.75f, true);
       IntStream.range(0, size).forEach(key -> cache.put(key, key));
       TreeSet<Integer> range = new TreeSet<>(cache.keySet());

@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.typed.codec.Internals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ class FormatTwoTest {
     @Override
     @SuppressWarnings("unchecked") // the containers are empty
     public Void apply(Kinds kinds, Context context) {
-      Stream.of(Container.values()).limit(CONTAINERS).map(Container::create).forEach(empty -> {
+      Internals.emptyContainers().limit(CONTAINERS).forEach(empty -> {
         if (empty instanceof Map<?, ?>) {
           kinds.maps.add((Map<String, String>) empty);
         } else {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
+import io.synod.typed.codec.Internals;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -106,7 +107,7 @@ class InitialStateTest {
 
   @Test
   void aSealedSubtypeWithoutANumberIsNamed() {
-    assertThat(SealedTypes.withoutNumbers(Types.of(1, Home.class).add(2, Cat.class)))
+    assertThat(Internals.withoutNumbers(Types.of(1, Home.class).add(2, Cat.class)))
         .singleElement().asString().contains("Home.pets", Dog.class.getName());
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.typed.ReleaseOne.Currency;
 import io.synod.typed.ReleaseOne.Deposit;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.Internals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +51,7 @@ class OlderVersionTest {
   void theFormatHasNotChanged() throws IOException {
     Replica<ReleaseOne.Bank> replica =
         new Replica<>(ReleaseOne.TYPES, new ReleaseOne.Bank(new TreeMap<>()));
-    Codec codec = new Codec(ReleaseOne.TYPES);
+    Codec codec = Internals.newCodec(ReleaseOne.TYPES);
     List<byte[]> now = new ArrayList<>();
     for (Deposit deposit : List.of(new Deposit("Ann", 100, Currency.EUR),
         new Deposit("Bob", 1L << 40, Currency.USD), new Deposit("Ann", -30, Currency.EUR))) {

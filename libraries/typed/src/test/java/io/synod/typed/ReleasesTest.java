@@ -7,6 +7,10 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.Outcome;
 import io.synod.testkit.fuzz.Fuzz;
+import io.synod.typed.codec.Announcement;
+import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.Internals;
+import io.synod.typed.codec.ReplicatedState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +23,8 @@ class ReleasesTest {
   private final Replica<ReleaseOne.Bank> old =
       new Replica<>(ReleaseOne.TYPES, new ReleaseOne.Bank(new TreeMap<>()));
   private final Replica<ReleaseTwo.Bank> updated = updated();
-  private final Codec oldCodec = new Codec(ReleaseOne.TYPES);
-  private final Codec newCodec = new Codec(ReleaseTwo.TYPES);
+  private final Codec oldCodec = Internals.newCodec(ReleaseOne.TYPES);
+  private final Codec newCodec = Internals.newCodec(ReleaseTwo.TYPES);
 
   private static Replica<ReleaseTwo.Bank> updated() {
     return new Replica<>(ReleaseTwo.TYPES, new ReleaseTwo.Bank(new TreeMap<>(), List.of()));

@@ -7,6 +7,7 @@ import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.typed.codec.Codecs;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,15 @@ public final class Replica<S> {
     client = client(ClientTime.REAL);
   }
 
+  /** For the tests of the serializer. */
+  public static Codecs codecsOf(Types<?> types) {
+    return types.codecs();
+  }
+
+  public S state() {
+    return machine.state();
+  }
+
   /** Later commands have this format of the log. */
   public Replica<S> inFormat(int version) {
     logFormat = version;
@@ -45,7 +55,7 @@ public final class Replica<S> {
     return client;
   }
 
-  List<byte[]> events() {
+  public List<byte[]> events() {
     return events;
   }
 
@@ -59,7 +69,7 @@ public final class Replica<S> {
     return compared;
   }
 
-  LogicalState logicalState() {
+  public LogicalState logicalState() {
     return machine.logicalState(context()).orElseThrow();
   }
 
@@ -75,19 +85,19 @@ public final class Replica<S> {
         InstanceId.of(instance), machine.query(context(), ByteBuffer.wrap(query)));
   }
 
-  TypedStateMachine<S> machine() {
+  public TypedStateMachine<S> machine() {
     return machine;
   }
 
   /** The bytes from which a node computes the hash of the state. */
-  byte[] logicalContent() throws IOException {
+  public byte[] logicalContent() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     logicalState().content().writeTo(out);
     return out.toByteArray();
   }
 
   /** Applies a command 1 s of log time after the last one. */
-  Outcome apply(byte[] command) {
+  public Outcome apply(byte[] command) {
     instance++;
     try {
       byte[] result = machine.apply(context(), ByteBuffer.wrap(command));
@@ -130,13 +140,13 @@ public final class Replica<S> {
     };
   }
 
-  byte[] snapshot() throws IOException {
+  public byte[] snapshot() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     machine.snapshot().writeTo(out);
     return out.toByteArray();
   }
 
-  void restore(byte[] snapshot) throws IOException {
+  public void restore(byte[] snapshot) throws IOException {
     machine.restore(new ByteArrayInputStream(snapshot));
   }
 }

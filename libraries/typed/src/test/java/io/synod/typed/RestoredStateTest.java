@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.format.Feature;
 import io.synod.api.replication.Outcome;
+import io.synod.typed.codec.AllowedValues;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ class RestoredStateTest {
   void noClientCanSendANull() {
     Put put = new Put(null);
     assertThatThrownBy(() -> TYPES.encode(put)).hasMessageContaining("Put.box is null");
-    byte[] forged = TYPES.use(codec -> codec.encode(put, 1, Repertoire.FULL));
+    byte[] forged = TYPES.use(codec -> codec.encode(put, 1, AllowedValues.FULL));
     assertThat(replica(Feature.HIGHEST_LEVEL).apply(forged)).isInstanceOf(Outcome.Rejected.class);
   }
 

@@ -3,6 +3,7 @@ package io.synod.typed;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.typed.codec.Announcement;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

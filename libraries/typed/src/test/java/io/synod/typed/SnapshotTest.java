@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.NodeId;
 import io.synod.testkit.fuzz.Fuzz;
+import io.synod.typed.codec.SnapshotReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -215,7 +216,7 @@ class SnapshotTest {
   void besideAnEarlierReleaseOfSynodOnlyItsFormatIsWritten() throws IOException {
     Replica<State> replica = replica(state -> state.groups.put("a", new ArrayList<>()));
     replica.machine().note(new SharedLog.View(NodeId.of("n1"), true, List.of(), 2));
-    assertThat(Codec.format(replica.snapshot())).isEqualTo(1);
+    assertThat(SnapshotReader.formatOf(replica.snapshot())).isEqualTo(1);
 
     state(replica).groups.put("b", new TreeSet<>());
 
@@ -237,7 +238,7 @@ class SnapshotTest {
       try {
         replica.restore(bytes);
       } catch (IOException e) {
-        assertThat(e).hasMessageStartingWith(Codec.format(bytes) > 4 ? "the typed" : "cannot read");
+        assertThat(e).hasMessageStartingWith(SnapshotReader.formatOf(bytes) > 4 ? "the typed" : "cannot read");
       }
     });
   }

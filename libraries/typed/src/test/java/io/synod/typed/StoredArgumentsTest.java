@@ -3,6 +3,7 @@ package io.synod.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.typed.codec.Internals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -104,7 +105,7 @@ class StoredArgumentsTest {
         .add(4, Chain.class).add(5, Ref.class).add(6, Named.class).add(7, Held.class)
         .addValue(8, Token.class, token -> new byte[0], bytes -> new Token<>());
     assertThat(Layout.of(types).toString()).contains("Unstored");
-    assertThat(SealedTypes.withoutNumbers(types)).isEmpty();
+    assertThat(Internals.withoutNumbers(types)).isEmpty();
   }
 
   @ParameterizedTest

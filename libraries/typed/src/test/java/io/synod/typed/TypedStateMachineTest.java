@@ -7,6 +7,7 @@ import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.codec.Internals;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -201,7 +202,7 @@ class TypedStateMachineTest {
     reasons.put(Late.class, "make it an Optional");
     reasons.put(Elsewhere.class, "needs the state");
     reasons.put(OtherResult.class, "the result of OtherResult: ");
-    reasons.forEach((type, reason) -> assertThatThrownBy(() -> new Codec(TYPES.add(99, type)))
+    reasons.forEach((type, reason) -> assertThatThrownBy(() -> Internals.newCodec(TYPES.add(99, type)))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(reason));
     assertThatThrownBy(() -> TYPES.add(3, Late.class)).hasMessageContaining("number 3");
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Timestamp;
 import io.synod.api.format.Feature;
 import io.synod.api.replication.Outcome;
+import io.synod.typed.codec.AllowedValues;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -121,7 +122,7 @@ class ValueTypesTest {
 
   @Test
   void noClientCanSendAHashTableInAGenericField() {
-    byte[] forged = TYPES.use(codec -> codec.encode(new Echo(Set.of(1)), 1, Repertoire.FULL));
+    byte[] forged = TYPES.use(codec -> codec.encode(new Echo(Set.of(1)), 1, AllowedValues.FULL));
     assertThat(replica.apply(forged)).isInstanceOf(Outcome.Rejected.class);
   }
 

@@ -1,7 +1,10 @@
 package io.synod.typed.commit;
 
 import io.synod.typed.Extension;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The records of transactions that have numbers of Synod's own; see {@link Extension}. */
 public final class Extensions {
@@ -11,7 +14,17 @@ public final class Extensions {
       Transactions.Open.class, Transactions.Summarize.class, Transactions.Summary.class,
       Whereabouts.class);
   /** Those that a state contains. */
-  public static final List<Class<?>> STORED = List.of(Waiter.class, HoldTerm.class);
+  private static final List<Class<?>> STORED = List.of(Waiter.class, HoldTerm.class);
+  /** The number of the first one, below those of the application. */
+  public static final int FIRST = -20;
 
   private Extensions() {}
+
+  /** Those that an application with these types needs, by their numbers. */
+  public static Map<Integer, Class<?>> of(Collection<Class<?>> types, boolean readsLaterVersion) {
+    Map<Integer, Class<?>> numbered = new TreeMap<>();
+    (types.contains(Transactions.class) ? TYPES : readsLaterVersion ? STORED : List.<Class<?>>of())
+        .forEach(type -> numbered.put(FIRST + TYPES.indexOf(type), type));
+    return numbered;
+  }
 }

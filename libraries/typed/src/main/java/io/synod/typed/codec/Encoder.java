@@ -1,0 +1,342 @@
+package io.synod.typed.codec;
+
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.api.format.Feature;
+import io.synod.api.heap.HeapClaim;
+import io.synod.typed.Table;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The bytes of one object, and the highest version of the application that it needs. This class
+ * writes only the content, in version 1 of the encoding.
+ */
+class Encoder extends Output {
+  /** In the place of a number of fields or elements: each of them may be null. */
+  static final int WITH_NULLS = -1;
+  /** In the same place, and before that: a comparator follows. */
+  static final int WITH_COMPARATOR = -2;
+
+  /** In the place of that mark, in a snapshot: the size of a hash table follows. */
+  static final int WITH_BUCKETS = -3;
+  /** In the place of a map's tag, in a snapshot: the stored entries of a table follow. */
+  static final int WITH_STORED = -4;
+
+  private static final int FIRST_BYTES = 256;
+  private static final int KEPT_BYTES = 16 << 10;
+
+  final AppKryo kryo;
+  private int fieldsUpTo = Integer.MAX_VALUE;
+  private int version = 1;
+  private AllowedValues allowed;
+  private AllowedValues used = AllowedValues.BASIC;
+  /** Until it meets a null, it does not look for one first. Snapshots cannot take bytes back. */
+  private boolean expectsNull;
+  /** Null unless it must leave heap to the node. */
+  HeapClaim heap;
+
+  Encoder(AppKryo kryo) {
+    this(kryo, AllowedValues.FULL);
+  }
+
+  Encoder(AppKryo kryo, AllowedValues allowed) {
+    super(FIRST_BYTES, -1);
+    this.kryo = kryo;
+    this.allowed = allowed;
+    this.expectsNull = allowed == AllowedValues.FULL;
+  }
+
+  /** From now on it passes its bytes to that stream, when a piece is full or it is flushed. */
+  final void streamTo(OutputStream stream) {
+    setBuffer(new byte[KEPT_BYTES / 2], -1);
+    setOutputStream(stream);
+  }
+
+  /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
+  final Encoder restart(int active, AllowedValues values) {
+    reset();
+    if (allowed != values || used != AllowedValues.BASIC) { // with G1, each store costs a fence
+      allowed = values;
+      used = AllowedValues.BASIC;
+    }
+    expectsNull = false;
+    version = 1;
+    return upTo(active);
+  }
+
+  /** Only leaves out those fields. */
+  final Encoder upTo(int active) {
+    fieldsUpTo = active;
+    return this;
+  }
+
+  /** The bytes. A large buffer is not kept for the next object. */
+  final byte[] take() {
+    byte[] bytes = toBytes();
+    if (buffer.length > KEPT_BYTES) {
+      setBuffer(new byte[FIRST_BYTES], -1);
+    }
+    return bytes;
+  }
+
+  /** Final, because each write calls it. */
+  @Override
+  protected final boolean require(int required) {
+    if (capacity - position >= required) {
+      return false;
+    }
+    claim(2L * Math.max(capacity, required));
+    return super.require(required);
+  }
+
+  /** So many bytes are about to be allocated. A negative number gives them back. */
+  final void claim(long bytes) {
+    if (heap != null) {
+      heap.add(bytes);
+    }
+  }
+
+  /** Writes an object of a registered type with its number. */
+  final void object(Object value) {
+    kryo.writeClassAndObject(this, value);
+  }
+
+  /** The same for an object that may be {@link Undeclared}. */
+  void anyObject(Object value) {
+    Optional<Undeclared> undeclared =
+        kryo.getClassResolver().getRegistration(value.getClass()) == null
+            ? Undeclared.of(value) : Optional.empty();
+    undeclared.ifPresent(one -> needs(Undeclared.neededFor(one.position()),
+        () -> value.getClass().getName() + " has no number: declare the type of its field"));
+    object(undeclared.isPresent() ? undeclared.get() : value);
+  }
+
+  /** Throws an {@link IllegalArgumentException} with that text unless such values are allowed. */
+  final void needs(AllowedValues needed, Supplier<String> otherwise) {
+    if (!allowed.includes(needed)) {
+      throw new IllegalArgumentException(otherwise.get() + (allowed == AllowedValues.BASIC
+          ? ". " + Feature.ORDINARY_VALUES.refusal("As it is, it") : ""));
+    }
+    used = used.includes(needed) ? used : needed;
+  }
+
+  final AllowedValues allowed() {
+    return allowed;
+  }
+
+  final AllowedValues used() {
+    return used;
+  }
+
+  final void block(byte[] bytes) {
+    writeVarInt(bytes.length, true);
+    writeBytes(bytes);
+  }
+
+  void text(String text) {
+    block(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Also keeps half of a surrogate pair, which UTF-8 lacks; returns whether there is one. */
+  final boolean wholeText(String text) {
+    boolean broken = hasHalfAPair(text);
+    writeBoolean(broken);
+    if (broken) {
+      writeVarInt(text.length(), true);
+      text.chars().forEach(one -> writeChar((char) one));
+    } else {
+      block(text.getBytes(StandardCharsets.UTF_8));
+    }
+    return broken;
+  }
+
+  private static boolean hasHalfAPair(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return text.codePoints().anyMatch(one -> Character.getType(one) == Character.SURROGATE);
+      }
+    }
+    return false;
+  }
+
+  void shareable(Object value, ValueCodec codec) {
+    codec.writer().accept(this, value);
+  }
+
+  void array(byte[] bytes) {
+    block(bytes);
+  }
+
+  /** {@code fields} writes the content of the record. */
+  void record(Object record, Runnable fields) {
+    fields.run();
+  }
+
+  /** The value of a field. */
+  Object valueOf(RecordField field, Object record) {
+    return field.answer(record);
+  }
+
+  void field(RecordField field, Object value) {
+    uses(field.since());
+    field.codec().write(this, value);
+  }
+
+  /** Whether a field at the end of a record is left out if it has this value. */
+  final boolean omits(RecordField field, Object value) {
+    return field.since() > fieldsUpTo || omitsEmpty(field) && isEmpty(field, value);
+  }
+
+  /** Whether it is the value that the field gets from older bytes, which lack it. */
+  final boolean isEmpty(RecordField field, Object value) {
+    if (value instanceof Collection<?> collection) {
+      return collection.isEmpty();
+    } else if (value instanceof Map<?, ?> map) {
+      return map.isEmpty();
+    } else if (value instanceof Table<?, ?> table) {
+      return kryo.tables.inHeap().apply(table).isEmpty();
+    }
+    return value instanceof byte[] bytes
+        ? bytes.length == 0 : field.codec().empty().get().equals(value);
+  }
+
+  /** Whether a field at the end of a record is left out if it is empty. */
+  boolean omitsEmpty(RecordField field) {
+    return true;
+  }
+
+  void collection(Collection<?> elements, Container declared, ValueCodec element) {
+    order(keepsComparator(declared) ? comparatorOf(elements) : null);
+    elements(sorts(elements) ? new FixedOrder(kryo, fieldsUpTo).of(elements, element) : elements,
+        element);
+  }
+
+  /** Whether a collection or map in such a field is written with its comparator. */
+  boolean keepsComparator(Container declared) {
+    return true;
+  }
+
+  /** Whether that collection or map is written in the {@link FixedOrder}. */
+  boolean sorts(Object container) {
+    return false;
+  }
+
+  /** Null for the natural order, and if the collection will not be sorted when it is read. */
+  Comparator<?> comparatorOf(Collection<?> elements) {
+    return elements instanceof SortedSet<?> set ? set.comparator() : null;
+  }
+
+  void elements(Collection<?> elements, ValueCodec element) {
+    each(elements, Objects::isNull, nulls -> {
+      ValueCodec codec = nulls ? element.orNull() : element;
+      return one -> codec.write(this, one);
+    });
+  }
+
+  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+    order(keepsComparator(declared) && map instanceof SortedMap<?, ?> sorted
+        ? sorted.comparator() : null);
+    entries(sorts(map) ? new FixedOrder(kryo, fieldsUpTo).of(map, key) : map, key, value);
+  }
+
+  void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
+    each(map.entrySet(), entry -> entry.getKey() == null || entry.getValue() == null, nulls -> {
+      ValueCodec keys = nulls ? key.orNull() : key;
+      ValueCodec values = nulls ? value.orNull() : value;
+      return entry -> {
+        keys.write(this, entry.getKey());
+        values.write(this, entry.getValue());
+      };
+    });
+  }
+
+  /** {@code writer} is told whether the mark for nulls precedes. */
+  private <T> void each(
+      Collection<T> all, Predicate<T> hasNull, Function<Boolean, Consumer<T>> writer) {
+    if (expectsNull || !writesWithoutNull(all, hasNull, writer.apply(false))) {
+      each(all, writer.apply(marksNulls(all, hasNull)));
+    }
+  }
+
+  /** Writes the number of the elements or entries, and then each. */
+  <T> void each(Collection<T> all, Consumer<T> writer) {
+    writeVarInt(all.size(), true);
+    all.forEach(writer);
+  }
+
+  private <T> boolean writesWithoutNull(
+      Collection<T> all, Predicate<T> hasNull, Consumer<T> writer) {
+    int start = position;
+    writeVarInt(all.size(), true);
+    for (T one : all) {
+      if (hasNull.test(one)) {
+        position = start;
+        expectsNull = true;
+        return false;
+      }
+      writer.accept(one);
+    }
+    return true;
+  }
+
+  /** Not by {@code contains}, which throws in a collection that takes no null. */
+  private <T> boolean marksNulls(Collection<T> all, Predicate<T> hasNull) {
+    for (T one : all) {
+      if (hasNull.test(one)) {
+        needs(AllowedValues.FULL, () -> refusal("contains null").getMessage());
+        writeVarInt(WITH_NULLS, true);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
+    map(entriesOf(table), Container.MAP, key, value);
+  }
+
+  Map<?, ?> entriesOf(Table<?, ?> table) {
+    if (kryo.tables.isOnDisk().test(table)) {
+      throw new IllegalArgumentException(table + " is on disk: return a scan of it instead");
+    }
+    return kryo.tables.inHeap().apply(table);
+  }
+
+  /** Null stands for the natural order. */
+  void order(Comparator<?> comparator) {
+    if (comparator == null) {
+      return;
+    } else if (!Comparators.canWrite(comparator) && allowed != AllowedValues.REQUEST) {
+      throw refusal("has a comparator that cannot be stored, such as a lambda: let an enum or a"
+          + " record implement Comparator, and add it to Types");
+    }
+    needs(AllowedValues.FULL,
+        () -> refusal("has a comparator: use the natural order of its elements").getMessage());
+    writeVarInt(WITH_COMPARATOR, true);
+    Comparators.write(this, comparator);
+  }
+
+  /** Says what is wrong with the collection that is being written. */
+  IllegalArgumentException refusal(String what) {
+    return new IllegalArgumentException("a collection " + what);
+  }
+
+  final void uses(int since) {
+    version = Math.max(version, since);
+  }
+
+  final int version() {
+    return version;
+  }
+}

@@ -1,0 +1,133 @@
+package io.synod.typed.codec;
+
+import io.synod.api.format.Feature;
+import io.synod.api.format.QuickHash;
+import io.synod.typed.Warnings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The copy of an initial state with which a state machine begins. It has the results of
+ * {@code Set.of} and {@code Map.of} sorted, and each collection has the kind of its field, and can
+ * be changed: existing logs were applied to such a copy.
+ */
+public final class InitialCopy {
+  private final Codecs codecs;
+  private final ReplicatedState original;
+  private final long hashOfOriginal;
+  private final ReplicatedState copy;
+  private final AllowedValues needs;
+  private final Set<Found> lost;
+
+  /** A collection in a field. {@code row} is empty if the table lacks its class. */
+  private record Found(String where, Class<?> type, Optional<Container> row) {
+    String warning() {
+      String name = row.equals(Optional.of(Container.ACCESS_MAP))
+          ? "LinkedHashMap in the order of access" : type.getName();
+      return "the initial state has a " + name + " in " + where + ", but the state machine begins"
+          + " with a plain list, queue, set or map there. In a new application, " + (row.isPresent()
+              ? "declare a SortedSet or SortedMap, or let a command create the collection"
+              : "move the rules of that class into the commands");
+    }
+  }
+
+  public InitialCopy(Codec codec, ReplicatedState original) {
+    Walk out = new Walk(codec.forState(), false);
+    byte[] bytes = Codec.encode(original, out);
+    this.codecs = out.kryo.codecs;
+    this.original = original;
+    hashOfOriginal = QuickHash.of(bytes);
+    copy = codec.decode(ReplicatedState.class, bytes, 1, AllowedValues.FULL);
+    needs = out.used() == AllowedValues.BASIC ? AllowedValues.BASIC : AllowedValues.FULL;
+    Walk again = new Walk(codec.forState(), true);
+    again.object(copy); // a constructor may have made the classes again
+    lost = out.found;
+    lost.removeAll(again.found);
+  }
+
+  public ReplicatedState state() {
+    return copy;
+  }
+
+  /** What a snapshot of the copy needs. */
+  public AllowedValues needs() {
+    return needs;
+  }
+
+  /** Warns of each collection that behaves differently in the copy. */
+  public void warnOfLosses() {
+    lost.stream().filter(one -> one.row.filter(Container::isCopiedAtFirst).isEmpty())
+        .map(Found::warning).forEach(codecs::warnOnce);
+  }
+
+  /** A snapshot of the original. Warns and returns nothing if only the copy can be imported. */
+  public Optional<InputStream> forImport(SnapshotWriter snapshots, int level) {
+    try {
+      if (!Feature.EXACT_SNAPSHOTS.isIn(level)) {
+        throw new IllegalStateException(Feature.EXACT_SNAPSHOTS.refusal("an exact import"));
+      } else if (hashOfOriginal != codecs.use(
+          codec -> QuickHash.of(Codec.encode(original, new Walk(codec.forState(), false))))) {
+        throw new IllegalStateException("the state was changed after the state machine got it");
+      }
+      Chunks bytes = new Chunks();
+      snapshots.captureImport(original).writeTo(bytes);
+      return Optional.of(bytes.read());
+    } catch (IOException | RuntimeException e) {
+      Warnings.log("the import takes a copy, in which no two fields share an object, and each"
+          + " collection has the kind of its field, because " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Writes a state, and notes its collections. */
+  private static final class Walk extends Encoder {
+    private final Set<Found> found = new LinkedHashSet<>();
+    private final boolean isOfCopy;
+    private String where = "the state";
+
+    Walk(AppKryo kryo, boolean isOfCopy) {
+      super(kryo);
+      this.isOfCopy = isOfCopy;
+    }
+
+    @Override
+    void field(RecordField field, Object value) {
+      String outer = where;
+      where = field.name();
+      super.field(field, value);
+      where = outer;
+    }
+
+    @Override
+    void collection(Collection<?> elements, Container declared, ValueCodec element) {
+      note(elements);
+      super.collection(elements, declared, element);
+    }
+
+    @Override
+    void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+      note(map);
+      super.map(map, declared, key, value);
+    }
+
+    private void note(Object container) {
+      Object real = kryo.wrappers.unwrap(container);
+      AccessOrders orders = kryo.codecs.accessOrders;
+      Optional<Container> row = Container.of(real, orders);
+      found.add(new Found(where, real.getClass(), row));
+      if (isOfCopy && row.equals(Optional.of(Container.MAP))) { // before it grows
+        orders.remember(real, false);
+      }
+    }
+
+    @Override
+    boolean sorts(Object container) {
+      return kryo.wrappers.hasRandomOrder(container);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.synod.typed.codec;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Objects that take the places of the postponed collections when the outline of a {@link Draft} is
+ * read. They can be used if each constructor keeps them, and calls none of their methods. They do
+ * not fit into a field that has a class, such as {@code TreeMap}. For one thread.
+ */
+final class StandIns {
+  private static final List<Class<?>> INTERFACES = List.of(Collection.class, List.class,
+      Queue.class, Deque.class, Set.class, NavigableSet.class, Map.class, NavigableMap.class);
+  private static final Set<String> FOR_ENCODERS =
+      Set.of("size", "isEmpty", "iterator", "forEach", "entrySet");
+
+  /** Marks one whose collection {@linkplain Container#hasChosenOrder has a chosen order}. */
+  interface Ordered {}
+
+  private enum Phase { CLOSED, OPEN, TOUCHED }
+
+  private final Set<Postponed> unread = Collections.newSetFromMap(new IdentityHashMap<>());
+  private Phase phase = Phase.CLOSED;
+
+  /** Has the interfaces of that empty collection or map. */
+  Object of(Object empty, Postponed content) {
+    unread.add(content);
+    Stream<Class<?>> mark = Container.ofClass(empty).filter(Container::hasChosenOrder).stream()
+        .map(any -> Ordered.class);
+    return Proxy.newProxyInstance(StandIns.class.getClassLoader(),
+        Stream.concat(INTERFACES.stream().filter(type -> type.isInstance(empty)), mark)
+            .toArray(Class<?>[]::new),
+        (proxy, method, arguments) -> {
+          if (phase == Phase.OPEN && method.getName().equals("comparator")) {
+            return method.invoke(empty);
+          } else if (phase == Phase.OPEN && FOR_ENCODERS.contains(method.getName())) {
+            unread.remove(content);
+            return invoke(method, content.view(), arguments);
+          }
+          phase = Phase.TOUCHED;
+          throw new UnsupportedOperationException();
+        });
+  }
+
+  private static Object invoke(Method method, Object target, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** From now on an encoder can go through their content, unless one has been touched. */
+  void open() {
+    phase = areTouched() ? Phase.TOUCHED : Phase.OPEN;
+  }
+
+  /** False also if a constructor has dropped one, perhaps because of its class. */
+  boolean areAllEncoded() {
+    return phase == Phase.OPEN && unread.isEmpty();
+  }
+
+  /** Whether one has refused a call. Code of the application may have caught the exception. */
+  boolean areTouched() {
+    return phase == Phase.TOUCHED;
+  }
+}

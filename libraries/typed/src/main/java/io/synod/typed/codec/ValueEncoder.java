@@ -1,0 +1,127 @@
+package io.synod.typed.codec;
+
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.Serializer;
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Fills the gaps of a draft in format 4. It writes a shared value once, and restores each value as
+ * a trial before its bytes leave.
+ */
+final class ValueEncoder extends SnapshotEncoder {
+  private static final int VALUE_BYTES = 32;
+
+  private final Output out;
+  private final SharedValues shared;
+  private final SharedValues.ByValue<Integer> counts;
+  private final List<Object> kept = new ArrayList<>();
+  private final Decoder trial;
+
+  private ValueEncoder(Codec codec, Draft draft, Output out) {
+    super(codec.forState(), draft.version(), AllowedValues.FULL);
+    this.out = out;
+    this.shared = SharedValues.in(draft, codec);
+    this.counts = shared.newMap();
+    this.trial = new TrialDecoder(kryo, new byte[0]).borrowing(kept);
+  }
+
+  /** Writes the body of the snapshot. Returns an estimate of the heap that the state needs. */
+  static long write(Codec codec, Draft draft, Output out) {
+    ValueEncoder values = new ValueEncoder(codec, draft, out);
+    draft.writeTo(out, values::fill);
+    SnapshotWriter.requireActive(values.version(), draft.version());
+    return out.total() + values.shared.objects() * VALUE_BYTES
+        + draft.exact().orElseThrow().heapBytes();
+  }
+
+  private void fill(Gaps.Cursor gap) {
+    Object content = gap.content();
+    if (content instanceof Draft.Content collection) {
+      out.writeVarInt(collection.values().count(), true);
+      collection.values().forEachValue(this::value);
+    } else if (content instanceof StoredEntries entries) {
+      entries.writeTo(out);
+    } else if (content instanceof byte[] bytes && gap.codec() == null) {
+      out.writeVarInt(bytes.length, true);
+      out.writeBytes(bytes);
+    } else {
+      value(content, gap.codec());
+    }
+    pass();
+  }
+
+  /** {@code codec} is null for a record whose class is written already. */
+  @SuppressWarnings("unchecked") // it is the serializer of that class
+  private void value(Object value, ValueCodec codec) {
+    Serializer<Object> serializer = codec == null ? kryo.getSerializer(value.getClass()) : null;
+    int start = position();
+    try {
+      if (codec == null) {
+        serializer.write(kryo, this, value);
+      } else {
+        codec.write(this, value);
+      }
+    } catch (KryoException e) {
+      throw tooDeep(e);
+    }
+    if (!(value instanceof String) && !ValueCodec.isBox(value.getClass())) {
+      trial.setBuffer(getBuffer(), start, position() - start);
+      Object unused =
+          codec == null ? serializer.read(kryo, trial, value.getClass()) : codec.read(trial);
+    }
+    if (position() >= Postponed.PIECE_BYTES) {
+      pass();
+    }
+  }
+
+  private void pass() {
+    out.writeBytes(getBuffer(), 0, position());
+    reset();
+  }
+
+  @Override
+  void shareable(Object value, ValueCodec codec) {
+    int tag = tag(value);
+    if (tag != ExactEncoder.EARLIER_VALUE) {
+      if (value instanceof byte[] encoded) { // a value that could have changed meanwhile
+        writeBytes(encoded);
+      } else {
+        codec.writer().accept(this, value);
+      }
+      ended(value, tag);
+    }
+  }
+
+  @Override
+  void record(Object record, Runnable fields) {
+    int tag = tag(record);
+    if (tag != ExactEncoder.EARLIER_VALUE) {
+      fields.run();
+      ended(record, tag);
+    }
+  }
+
+  /** Writes the tag, and the count of an earlier value. */
+  private int tag(Object value) {
+    if (!shared.mayBeShared(value)) {
+      writeByte(ExactEncoder.VALUE);
+      return ExactEncoder.VALUE;
+    }
+    Integer earlier = counts.mapFor(value).get(value);
+    int tag = earlier == null ? ExactEncoder.KEPT_VALUE : ExactEncoder.EARLIER_VALUE;
+    writeByte(tag);
+    if (earlier != null) {
+      writeVarInt(earlier, true);
+    }
+    return tag;
+  }
+
+  private void ended(Object value, int tag) {
+    if (tag == ExactEncoder.KEPT_VALUE) {
+      counts.mapFor(value).put(value, kept.size());
+      kept.add(value);
+    }
+  }
+}
