@@ -5,6 +5,7 @@ import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.codec.AllowedValues;
 import io.synod.typed.codec.Codec;
+import io.synod.typed.codec.RefusedByApplicationException;
 import io.synod.typed.codec.ReplicatedState;
 import java.util.Collections;
 import java.util.List;
@@ -15,10 +16,15 @@ import java.util.Optional;
  * of theirs. Nothing here is replicated. For one thread.
  */
 final class OwnRelease {
+  private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
+      + " accepted before; a new check belongs into apply(), from a new version on";
+
   private final Types<?> types;
   private final Layout layout;
   /** The last comparison, which would take too long for each command; null before the first. */
   private Compared compared;
+  /** Why a command before the first note could not be decoded, for a message. */
+  private String firstRefusal = "";
 
   private record Compared(Layout agreed, int active, StoredTypes scope, List<String> conflicts) {}
 
@@ -56,6 +62,26 @@ final class OwnRelease {
     StoredTypes scope = Feature.COMPARED_EVENTS.isIn(logFormat)
         ? StoredTypes.WITH_EVENTS : StoredTypes.FOR_EARLIER_SYNOD;
     return conflicts(agreed, active, scope).isEmpty() ? layout : agreed;
+  }
+
+  /** With an agreement, all nodes admit their commands: so another release has read this one. */
+  void refuses(RefusedByApplicationException refused, boolean hasAgreement) {
+    if (hasAgreement) {
+      throw (OlderReleaseException) new OlderReleaseException("another release of the application"
+          + " has accepted this command, but here " + refused.getMessage() + ". " + NEW_CHECKS)
+          .initCause(refused);
+    } else if (firstRefusal.isEmpty()) {
+      firstRefusal = " Here " + refused.getMessage() + ".";
+    }
+  }
+
+  void requireAllCommands(Agreement agreed) {
+    if (agreed.adopted() < agreed.highestAdopted()) {
+      throw new OlderReleaseException("this replica has rejected commands that another one has"
+          + " applied: up to the first schema in the log it counts " + agreed.adopted()
+          + " instead of " + agreed.highestAdopted() + "." + firstRefusal + " " + NEW_CHECKS
+          + ". If the node stops again, replace its data as after the loss of a disk");
+    }
   }
 
   /** Stops a replica that would emit other events. In older logs, events may come and go. */

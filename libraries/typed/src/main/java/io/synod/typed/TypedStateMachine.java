@@ -11,7 +11,6 @@ import io.synod.api.node.OpenWork;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.ComparedOutcomes;
 import io.synod.api.replication.LogicalState;
-import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.replication.UnskippableCommandException;
 import io.synod.api.storage.SnapshotContent;
@@ -64,9 +63,6 @@ import java.util.stream.Stream;
  * @param <S> the state
  */
 public final class TypedStateMachine<S> implements StateMachine {
-  private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
-      + " accepted before; a new check belongs into apply(), from a new version on";
-
   /** Java 17 needs as long to find that a command lacks these interfaces as to decode it. */
   private static final ClassValue<Boolean> IS_ORDINARY = new ClassValue<>() {
     @Override
@@ -100,8 +96,6 @@ public final class TypedStateMachine<S> implements StateMachine {
   private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
   private boolean besideOlderSynod;
-  /** Why a command before the first note could not be decoded, for a message. Not replicated. */
-  private String firstRefusal = "";
 
   /**
    * Begins with {@code initial}, which must be equal at all replicas: one that applies the log to
@@ -291,20 +285,9 @@ public final class TypedStateMachine<S> implements StateMachine {
       return codecOfLoop.get().decode(Object.class, command, now.version(), logFormat);
     } catch (IllegalArgumentException e) {
       if (e.getCause() instanceof RefusedByApplicationException refused) {
-        refusedByThisRelease(refused);
+        release.refuses(refused, agreement.isPresent());
       }
       throw new CommandRejectedException("the command was not applied: " + e.getMessage());
-    }
-  }
-
-  /** With an agreement, all nodes admit their commands: so another release has read this one. */
-  private void refusedByThisRelease(RefusedByApplicationException refused) {
-    if (agreement.isPresent()) {
-      throw (OlderReleaseException) new OlderReleaseException("another release of the application"
-          + " has accepted this command, but here " + refused.getMessage() + ". " + NEW_CHECKS)
-          .initCause(refused);
-    } else if (firstRefusal.isEmpty()) {
-      firstRefusal = " Here " + refused.getMessage() + ".";
     }
   }
 
@@ -370,21 +353,12 @@ public final class TypedStateMachine<S> implements StateMachine {
       guards.apply(waiting);
     } else if (note instanceof Note.Adopted report) {
       agreement = agreement.map(known -> known.next(report));
-      agreement.ifPresent(this::requireAllCommands);
+      agreement.ifPresent(release::requireAllCommands);
     } else if (note instanceof Note.OfLeader leader
         && leader.layout().version() >= now.version()) { // an older leader has stopped by now
       Agreement next = agreement.map(known -> known.next(leader, now.version()))
           .orElseGet(() -> new Agreement(leader.layout(), leader.replicas(), now.number(), 0));
       advance(now.activated(ready(now, next)), Optional.of(next));
-    }
-  }
-
-  private void requireAllCommands(Agreement agreed) {
-    if (agreed.adopted() < agreed.highestAdopted()) {
-      throw new OlderReleaseException("this replica has rejected commands that another one has"
-          + " applied: up to the first schema in the log it counts " + agreed.adopted()
-          + " instead of " + agreed.highestAdopted() + "." + firstRefusal + " " + NEW_CHECKS
-          + ". If the node stops again, replace its data as after the loss of a disk");
     }
   }
 

@@ -1,11 +1,10 @@
 package io.synod.typed.codec;
 
-import java.lang.ref.Reference;
-import java.lang.ref.ReferenceQueue;
-import java.lang.ref.WeakReference;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.WeakHashMap;
 
 /**
  * Knows whether a {@link LinkedHashMap} has the order of access. No method says it, and a read
@@ -15,27 +14,19 @@ import java.util.concurrent.ConcurrentHashMap;
 final class AccessOrders {
   static final int LARGE = 32;
 
-  private final Map<Key, Boolean> known = new ConcurrentHashMap<>();
-  private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+  /** A map stands here as its view of the values, which lives as long, and equals only itself. */
+  private final Map<Object, Boolean> known = Collections.synchronizedMap(new WeakHashMap<>());
 
   boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
-    if (map.size() < LARGE) {
-      return isShownByClone(map);
-    }
-    Boolean answer = known.get(new Key(map, null));
-    if (answer == null) {
-      answer = isShownByClone(map);
-      remember(map, answer);
-    }
-    return answer;
+    return map.size() < LARGE ? isShownByClone(map)
+        : Optional.ofNullable(known.get(map.values()))
+            .orElseGet(() -> remember(map, isShownByClone(map)));
   }
 
-  /** Spares the clone. */
-  void remember(Object map, boolean hasAccessOrder) {
-    for (Reference<?> gone = collected.poll(); gone != null; gone = collected.poll()) {
-      known.remove((Key) gone);
-    }
-    known.put(new Key(map, collected), hasAccessOrder);
+  /** Spares the clone. Returns that answer. */
+  boolean remember(Object map, boolean hasAccessOrder) {
+    known.put(((Map<?, ?>) map).values(), hasAccessOrder);
+    return hasAccessOrder;
   }
 
   @SuppressWarnings("unchecked") // only the clone gets other keys
@@ -46,24 +37,5 @@ final class AccessOrders {
     clone.put(1, "");
     clone.put(0, "");
     return clone.keySet().iterator().next().equals(1);
-  }
-
-  private static final class Key extends WeakReference<Object> {
-    private final int hash;
-
-    Key(Object map, ReferenceQueue<Object> queue) {
-      super(map, queue);
-      hash = System.identityHashCode(map);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other == this || other instanceof Key key && get() != null && key.refersTo(get());
-    }
-
-    @Override
-    public int hashCode() {
-      return hash;
-    }
   }
 }

@@ -91,13 +91,13 @@ public final class Codec {
     }
     int next = FIRST_SCALAR;
     for (Map.Entry<Class<?>, ValueCodec> scalar : JdkValues.NUMBERED.entrySet()) {
-      kryo.register(scalar.getKey(), new ValueSerializer(scalar.getValue()), next++);
+      kryo.register(scalar.getKey(), scalar.getValue().serializer(), next++);
     }
     kryo.register(Announcement.class, new RecordSerializer(Announcement.class, values),
         ANNOUNCEMENT);
     kryo.register(ReplicatedState.class, new RecordSerializer(ReplicatedState.class, values),
         REPLICATED_STATE);
-    kryo.register(Undeclared.class, new ValueSerializer(Undeclared.codec(values)), UNDECLARED);
+    kryo.register(Undeclared.class, Undeclared.codec(values).serializer(), UNDECLARED);
     results.put(Announcement.class, values.of(Integer.class));
     schema.numbers().forEach(this::register);
     schema.extensions().forEach(this::register);
@@ -106,8 +106,8 @@ public final class Codec {
 
   private void register(int number, Class<?> type) {
     Serializer<?> serializer = type.isRecord() ? new RecordSerializer(type, values)
-        : type.isEnum() ? new EnumSerializer(type, values.since(type))
-        : new ValueSerializer(values.schema.ownValues().get(type).codec());
+        : type.isEnum() ? Enums.codec(type, values.since(type)).serializer()
+        : values.schema.ownValues().get(type).codec().serializer();
     kryo.register(type, serializer, FIRST_OF_APPLICATION + number);
     resultOf(type, values.schema.state()).ifPresent(result -> addResult(type, result));
   }

@@ -1,5 +1,6 @@
 package io.synod.typed.codec;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -49,8 +50,9 @@ final class ComparedEncoder extends Encoder {
   }
 
   @Override
-  boolean keepsComparator(Container declared) {
-    return declared == Container.SORTED_SET || declared == Container.SORTED_MAP;
+  Comparator<?> comparatorOf(Object container, Container declared) {
+    return declared == Container.SORTED_SET || declared == Container.SORTED_MAP
+        ? super.comparatorOf(container, declared) : null;
   }
 
   /** Here the class of a value chooses its bytes, so it gets the one that a restore gives it. */

@@ -9,10 +9,8 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ContentHash;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedList;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Turns equal states into the same bytes. For that it builds the state a second time, except for
@@ -82,42 +80,12 @@ public final class ComparedState {
   }
 
   private CanonicalEncoder encode(AppKryo kryo, Optional<StandIns> standIns, HeapClaim claim) {
-    claim.add(draft.copyBytes());
-    Object copy = new Filling(kryo, draft, standIns, claim).object();
+    claim.add(draft.heapBytes());
+    Object copy = new OutlineDecoder(kryo, draft, standIns, false, claim).object();
     standIns.ifPresent(StandIns::open);
     CanonicalEncoder out = new CanonicalEncoder(kryo, history, hashes);
     out.heap = claim;
     out.object(copy);
     return out;
-  }
-
-  /** Reads an outline, and gives the postponed values to their collections, or to stand-ins. */
-  private static final class Filling extends SnapshotDecoder {
-    private final Gaps.Cursor gaps;
-    private final Optional<StandIns> standIns;
-    private final HeapClaim claim;
-
-    Filling(AppKryo kryo, Draft draft, Optional<StandIns> standIns, HeapClaim claim) {
-      super(kryo, draft.outline().read());
-      this.gaps = draft.gaps().cursor();
-      this.standIns = standIns;
-      this.claim = claim;
-    }
-
-    /** A linked list gets no stand-in, because {@link Undeclared} knows it by its class. */
-    @Override
-    Object container(Container row, Supplier<Object> content, UnaryOperator<Object> finish) {
-      Object read = content.get();
-      if (!(gaps.endingAt(total()) instanceof Draft.Content postponed)) {
-        return read;
-      }
-      Postponed values = postponed.values();
-      if (standIns.isPresent() && !(read instanceof LinkedList<?>)) {
-        return standIns.get().of(read, values);
-      }
-      claim.add(values.count() * Draft.bytesOfEntry(read));
-      values.addTo(read);
-      return read;
-    }
   }
 }

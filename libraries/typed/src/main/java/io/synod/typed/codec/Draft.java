@@ -15,10 +15,11 @@ import java.util.function.Consumer;
  * @param version the active version of the application
  * @param outline the bytes of the state, without what is postponed
  * @param gaps where the whole snapshot differs from that
- * @param copyBytes for an encoder that claims heap: about what a restore of the outline needs
- * @param exact empty below format 4
+ * @param heapBytes about what a restore of the outline needs. Below format 4, only an encoder that
+ *     claims heap counts all of it
+ * @param shared only in format 4: the numbers of the objects that appear again, in order
  */
-record Draft(int version, Chunks outline, Gaps gaps, long copyBytes, Optional<Exact> exact) {
+record Draft(int version, Chunks outline, Gaps gaps, long heapBytes, Optional<int[]> shared) {
   /** A small object: a record, a string, an empty collection, or the note that one was written. */
   static final long OBJECT_BYTES = 48;
   /** A place in an array that grows. */
@@ -35,15 +36,6 @@ record Draft(int version, Chunks outline, Gaps gaps, long copyBytes, Optional<Ex
    * @param number of the collection itself, in the outline
    */
   record Content(int number, Postponed values) {}
-
-  /**
-   * What only format 4 has.
-   *
-   * @param shared the numbers of the objects that appear again, in order
-   * @param heapBytes an estimate for the objects of the outline
-   */
-  @SuppressWarnings("ArrayRecordComponent") // it is large, and nobody changes or compares it
-  record Exact(int[] shared, long heapBytes) {}
 
   static long bytesOfEntry(Object container) {
     return container instanceof RandomAccess ? PLACE_BYTES : ENTRY_BYTES;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Makes a {@link Draft}. Of a large collection with immutable content it copies only the
@@ -14,6 +13,7 @@ import java.util.function.Predicate;
  */
 class DraftEncoder extends SnapshotEncoder {
   private static final int LARGE = 256;
+  private static final int PIECE_BYTES = 8 << 10;
 
   private final Chunks outline = new Chunks();
   private final Gaps gaps = new Gaps();
@@ -21,18 +21,18 @@ class DraftEncoder extends SnapshotEncoder {
 
   DraftEncoder(AppKryo kryo, int active, AllowedValues allowed) {
     super(kryo, active, allowed);
-    streamTo(outline);
+    setBuffer(new byte[PIECE_BYTES], -1);
+    setOutputStream(outline);
   }
 
   /** When the whole state is written. */
-  final Draft draft() {
-    flush();
-    return new Draft(active, outline, gaps,
-        outline.size() + entryBytes + (objects + fields) * Draft.OBJECT_BYTES, exact());
+  Draft draft() {
+    return draft(total() + entryBytes + (objects + fields) * Draft.OBJECT_BYTES, Optional.empty());
   }
 
-  Optional<Draft.Exact> exact() {
-    return Optional.empty();
+  final Draft draft(long heapBytes, Optional<int[]> shared) {
+    flush();
+    return new Draft(active, outline, gaps, heapBytes, shared);
   }
 
   /** The next number that is written stands for that content. */
@@ -58,16 +58,32 @@ class DraftEncoder extends SnapshotEncoder {
 
   @Override
   void elements(Collection<?> elements, ValueCodec element) {
-    if (!pays(elements.size()) || !postpones(elements, element)) {
+    if (!pays(elements.size()) || !postpones(elements, elements.size(), List.of(element))) {
       super.elements(elements, element);
     }
   }
 
   @Override
   void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    if (!pays(map.size()) || !postpones(map, key, value)) {
+    if (!pays(map.size()) || !postpones(map, map.size(), List.of(key, value))) {
       super.entries(map, key, value);
     }
+  }
+
+  private boolean pays(int size) {
+    claim(size * Draft.PLACE_BYTES);
+    return size >= LARGE && kryo.getDepth() < Codec.MAX_DEPTH;
+  }
+
+  /** Leaves a gap for the content of a collection or map, if all of it is immutable. */
+  private boolean postpones(Object container, int size, List<ValueCodec> codecs) {
+    Postponed content = new Postponed(codecs, size, where, kryo.getDepth(), allowed());
+    if (!content.takeFrom(container, kryo.immutables)) {
+      return false;
+    }
+    gap(new Draft.Content(objects, content), null);
+    writeVarInt(0, true);
+    return true;
   }
 
   /** Gets only the entries that are not postponed. */
@@ -77,45 +93,5 @@ class DraftEncoder extends SnapshotEncoder {
       entryBytes += entries.size() * (Draft.OBJECT_BYTES + Draft.bytesOfEntry(entries));
     }
     super.each(entries, writer);
-  }
-
-  private boolean pays(int size) {
-    claim(size * Draft.PLACE_BYTES);
-    return size >= LARGE && kryo.getDepth() < Codec.MAX_DEPTH;
-  }
-
-  private boolean postpones(Collection<?> elements, ValueCodec element) {
-    Predicate<Object> isFixed = kryo.immutables.of(element);
-    Postponed content =
-        new Postponed(List.of(element), elements.size(), where(), kryo.getDepth(), allowed());
-    for (Object one : elements) {
-      if (!isFixed.test(one)) {
-        return false;
-      }
-      content.append(one);
-    }
-    leaveGap(content);
-    return true;
-  }
-
-  private boolean postpones(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    Predicate<Object> isFixedKey = kryo.immutables.of(key);
-    Predicate<Object> isFixedValue = kryo.immutables.of(value);
-    Postponed content =
-        new Postponed(List.of(key, value), map.size(), where(), kryo.getDepth(), allowed());
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      if (!isFixedKey.test(entry.getKey()) || !isFixedValue.test(entry.getValue())) {
-        return false;
-      }
-      content.append(entry.getKey());
-      content.append(entry.getValue());
-    }
-    leaveGap(content);
-    return true;
-  }
-
-  private void leaveGap(Postponed content) {
-    gap(new Draft.Content(objects, content), null);
-    writeVarInt(0, true);
   }
 }

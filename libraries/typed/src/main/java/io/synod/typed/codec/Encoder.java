@@ -4,7 +4,6 @@ import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.format.Feature;
 import io.synod.api.heap.HeapClaim;
 import io.synod.typed.Table;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,12 +54,6 @@ class Encoder extends Output {
     this.kryo = kryo;
     this.allowed = allowed;
     this.expectsNull = allowed == AllowedValues.FULL;
-  }
-
-  /** From now on it passes its bytes to that stream, when a piece is full or it is flushed. */
-  final void streamTo(OutputStream stream) {
-    setBuffer(new byte[KEPT_BYTES / 2], -1);
-    setOutputStream(stream);
   }
 
   /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
@@ -194,8 +187,8 @@ class Encoder extends Output {
   }
 
   /** Whether a field at the end of a record is left out if it has this value. */
-  final boolean omits(RecordField field, Object value) {
-    return field.since() > fieldsUpTo || omitsEmpty(field) && isEmpty(field, value);
+  boolean omits(RecordField field, Object value) {
+    return field.since() > fieldsUpTo || isEmpty(field, value);
   }
 
   /** Whether it is the value that the field gets from older bytes, which lack it. */
@@ -211,20 +204,10 @@ class Encoder extends Output {
         ? bytes.length == 0 : field.codec().empty().get().equals(value);
   }
 
-  /** Whether a field at the end of a record is left out if it is empty. */
-  boolean omitsEmpty(RecordField field) {
-    return true;
-  }
-
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    order(keepsComparator(declared) ? comparatorOf(elements) : null);
+    order(comparatorOf(elements, declared));
     elements(sorts(elements) ? new FixedOrder(kryo, fieldsUpTo).of(elements, element) : elements,
         element);
-  }
-
-  /** Whether a collection or map in such a field is written with its comparator. */
-  boolean keepsComparator(Container declared) {
-    return true;
   }
 
   /** Whether that collection or map is written in the {@link FixedOrder}. */
@@ -232,9 +215,10 @@ class Encoder extends Output {
     return false;
   }
 
-  /** Null for the natural order, and if the collection will not be sorted when it is read. */
-  Comparator<?> comparatorOf(Collection<?> elements) {
-    return elements instanceof SortedSet<?> set ? set.comparator() : null;
+  /** What to write for a collection or map in such a field. Null for the natural order. */
+  Comparator<?> comparatorOf(Object container, Container declared) {
+    return container instanceof SortedSet<?> set ? set.comparator()
+        : container instanceof SortedMap<?, ?> map ? map.comparator() : null;
   }
 
   void elements(Collection<?> elements, ValueCodec element) {
@@ -245,8 +229,7 @@ class Encoder extends Output {
   }
 
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    order(keepsComparator(declared) && map instanceof SortedMap<?, ?> sorted
-        ? sorted.comparator() : null);
+    order(comparatorOf(map, declared));
     entries(sorts(map) ? new FixedOrder(kryo, fieldsUpTo).of(map, key) : map, key, value);
   }
 
@@ -303,14 +286,10 @@ class Encoder extends Output {
   }
 
   void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
-    map(entriesOf(table), Container.MAP, key, value);
-  }
-
-  Map<?, ?> entriesOf(Table<?, ?> table) {
     if (kryo.tables.isOnDisk().test(table)) {
       throw new IllegalArgumentException(table + " is on disk: return a scan of it instead");
     }
-    return kryo.tables.inHeap().apply(table);
+    map(kryo.tables.inHeap().apply(table), Container.MAP, key, value);
   }
 
   /** Null stands for the natural order. */

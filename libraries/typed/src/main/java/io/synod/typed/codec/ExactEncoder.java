@@ -40,12 +40,12 @@ final class ExactEncoder extends DraftEncoder {
 
   ExactEncoder(AppKryo kryo, int active) {
     super(kryo, active, AllowedValues.FULL);
+    isExact = true;
   }
 
   @Override
-  Optional<Draft.Exact> exact() {
-    return Optional.of(
-        new Draft.Exact(shared.stream().toArray(), heapBytes + (long) objects * OBJECT_BYTES));
+  Draft draft() {
+    return draft(heapBytes + (long) objects * OBJECT_BYTES, Optional.of(shared.stream().toArray()));
   }
 
   private void later(Object value, ValueCodec codec) {
@@ -90,11 +90,6 @@ final class ExactEncoder extends DraftEncoder {
   }
 
   @Override
-  boolean keepsShared(boolean canChange) {
-    return true;
-  }
-
-  @Override
   void reference(int number, boolean canChange) {
     shared.set(number);
     writeByte(canChange ? REFERENCE : SAME);
@@ -122,7 +117,7 @@ final class ExactEncoder extends DraftEncoder {
     }
     Wrappers.Opened opened = kryo.wrappers.open(value);
     if (opened.isCopy() && value instanceof Set<?> set) {
-      views.note(set, where());
+      views.note(set, where);
     }
     opened.loss().ifPresent(this::changed);
     if (opened.isChecked()) {
@@ -179,11 +174,6 @@ final class ExactEncoder extends DraftEncoder {
       kryo.writeClass(this, kryo.serial.enumOf(value));
     }
     super.parameters(row, value);
-  }
-
-  @Override
-  int buckets(int bits) {
-    return bits;
   }
 
   @Override

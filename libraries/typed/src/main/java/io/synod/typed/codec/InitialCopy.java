@@ -75,7 +75,8 @@ public final class InitialCopy {
         throw new IllegalStateException("the state was changed after the state machine got it");
       }
       Chunks bytes = new Chunks();
-      snapshots.captureImport(original).writeTo(bytes);
+      snapshots.capture(original, Optional.empty(), AllowedValues.FULL, FormatHistory.EXACT, true,
+          SnapshotEncoder.Orders.IMPORTED).writeTo(bytes);
       return Optional.of(bytes.read());
     } catch (IOException | RuntimeException e) {
       Warnings.log("the import takes a copy, in which no two fields share an object, and each"

@@ -36,7 +36,7 @@ record KeyCodec(
       Object[] constants = type.getEnumConstants();
       return number(type, Short.BYTES, key -> ((Enum<?>) key).ordinal(), n -> {
         if (n >= constants.length) {
-          throw new Unknown.NeededException(EnumSerializer.constant(type, n));
+          throw new Unknown.NeededException(Enums.constant(type, n));
         }
         return constants[(int) n];
       });

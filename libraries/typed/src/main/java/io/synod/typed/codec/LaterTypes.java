@@ -54,16 +54,16 @@ final class LaterTypes {
 
   /** A consumer needs only the events of a transaction, so it need not know the parts. */
   private static Serializer<Object> ofOwnCommand(RecordSerializer record) {
-    return new ValueSerializer(reading(in -> {
+    return reading(in -> {
       in.leaveOut(reading(same -> record.read(null, same, Command.class)));
       return new Unread();
-    }));
+    }).serializer();
   }
 
   private Serializer<Object> unknown(TypeLayout type) {
     String what = "a " + type.name() + " of version " + type.since();
     List<ValueCodec> fields = fieldsOf(type, 0);
-    return new ValueSerializer(reading(in -> {
+    return reading(in -> {
       if (type.kind().startsWith("enum")) {
         in.readVarInt(true);
       } else if (type.kind().equals("value")) {
@@ -72,7 +72,7 @@ final class LaterTypes {
         return in.record(() -> readRecord(in, what, fields));
       }
       return in.unknown(what);
-    }));
+    }).serializer();
   }
 
   private static Object readRecord(Decoder in, String what, List<ValueCodec> fields) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** The immutable elements of one collection, or the keys and values of one map in turn. */
 final class Postponed extends AbstractList<Object> {
@@ -33,13 +34,31 @@ final class Postponed extends AbstractList<Object> {
     this.allowed = allowed;
   }
 
-  void append(Object value) {
+  /** Copies the references of a collection or map. Gives up at a value that can change. */
+  boolean takeFrom(Object container, Immutables immutables) {
+    Predicate<Object> first = immutables.of(codecs.get(0));
+    Predicate<Object> second = immutables.of(codecs.get(codecs.size() - 1));
+    boolean isMap = codecs.size() > 1;
+    for (Object one : isMap ? ((Map<?, ?>) container).entrySet() : (Collection<?>) container) {
+      if (!(isMap && one instanceof Map.Entry<?, ?> entry
+          ? takes(entry.getKey(), first) && takes(entry.getValue(), second) : takes(one, first))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean takes(Object value, Predicate<Object> isImmutable) {
+    if (!isImmutable.test(value)) {
+      return false;
+    }
     if (filled == last.length) {
       last = new Object[Math.min(CHUNK, length - CHUNK * chunks.size())];
       chunks.add(last);
       filled = 0;
     }
     last[filled++] = value;
+    return true;
   }
 
   @Override
@@ -64,12 +83,10 @@ final class Postponed extends AbstractList<Object> {
 
   @SuppressWarnings("unchecked") // it is a new one of the kind that had these values
   void addTo(Object container) {
-    for (int next = 0; next < length; next += codecs.size()) {
-      if (codecs.size() == 1) {
-        ((Collection<Object>) container).add(get(next));
-      } else {
-        ((Map<Object, Object>) container).put(get(next), get(next + 1));
-      }
+    if (container instanceof Map<?, ?>) {
+      ((Map<Object, Object>) container).putAll(new Pairs(this));
+    } else {
+      forEach(((Collection<Object>) container)::add);
     }
   }
 
@@ -88,10 +105,18 @@ final class Postponed extends AbstractList<Object> {
    */
   int writeTo(Codec codec, int active, Output out) {
     AppKryo kryo = codec.forState(depth);
-    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed, where);
+    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, allowed);
+    piece.where = where;
     out.writeVarInt(count(), true);
     for (int next = 0; next < length; ) {
-      next = encode(piece, next);
+      piece.reset();
+      try {
+        do { // whole entries
+          codecs.get(next % codecs.size()).write(piece, get(next++));
+        } while (next % codecs.size() != 0 || next < length && piece.position() < PIECE_BYTES);
+      } catch (KryoException e) {
+        throw piece.tooDeep(e);
+      }
       if (codecs.stream().anyMatch(ValueCodec::isComposed)) {
         Decoder in = new TrialDecoder(kryo, piece.toBytes());
         while (!in.isAtEnd()) {
@@ -102,21 +127,5 @@ final class Postponed extends AbstractList<Object> {
     }
     SnapshotWriter.requireActive(piece.version(), active);
     return piece.objects;
-  }
-
-  /** Replaces the content of the piece by whole entries; returns where the next one begins. */
-  private int encode(SnapshotEncoder piece, int from) {
-    piece.reset();
-    int next = from;
-    try {
-      while (next < length && piece.position() < PIECE_BYTES) {
-        for (int i = 0; i < codecs.size(); i++, next++) {
-          codecs.get(i).write(piece, get(next));
-        }
-      }
-    } catch (KryoException e) {
-      throw piece.tooDeep(e);
-    }
-    return next;
   }
 }

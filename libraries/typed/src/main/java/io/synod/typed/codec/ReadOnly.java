@@ -42,10 +42,11 @@ final class ReadOnly {
         : new Entries(entries, entries.size() < INDEXED ? null : ofJdk);
   }
 
-  /** The caller must not keep the list, set or map. */
+  /** The caller must not keep the list, set or map. A subclass has another {@link Container}. */
   static Object ofLibrary(Object filled) {
-    return filled instanceof Map<?, ?> map ? new LibraryMap(map)
-        : filled instanceof Set<?> set ? new LibrarySet(set) : new Sequence((List<?>) filled);
+    return filled instanceof Map<?, ?> map ? new Entries(map, map) {}
+        : filled instanceof Set<?> set ? new Elements(set.toArray(), set) {}
+        : new Sequence((List<?>) filled);
   }
 
   /** A warning if it is more than a list, set or map. {@code type} may be that of its stand-in. */
@@ -59,7 +60,7 @@ final class ReadOnly {
             ? "modifiable TreeSet or TreeMap" : "plain list, set or map") + ": use one of these");
   }
 
-  static final class Sequence extends AbstractList<Object> implements RandomAccess {
+  private static final class Sequence extends AbstractList<Object> implements RandomAccess {
     private final List<?> all;
 
     Sequence(List<?> all) {
@@ -82,19 +83,7 @@ final class ReadOnly {
     }
   }
 
-  static final class LibrarySet extends Elements {
-    LibrarySet(Set<?> content) {
-      super(content.toArray(), content);
-    }
-  }
-
-  static final class LibraryMap extends Entries {
-    LibraryMap(Map<?, ?> content) {
-      super(content, content);
-    }
-  }
-
-  static class Elements extends AbstractSet<Object> {
+  private static class Elements extends AbstractSet<Object> {
     private final Object[] all;
     private final Set<?> index;
 
@@ -145,7 +134,7 @@ final class ReadOnly {
     }
   }
 
-  static class Entries extends AbstractMap<Object, Object> {
+  private static class Entries extends AbstractMap<Object, Object> {
     private final Object[] keysAndValues;
     private final Map<?, ?> index;
 

@@ -11,7 +11,11 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads those facts about a collection of the JDK that only its documented serialized form has. It
@@ -21,7 +25,7 @@ final class SerialForm {
   private static final int DEFAULT_BUCKETS = 16;
 
   /** Null until it is needed. */
-  private Stream stream;
+  private Recorder idle;
 
   /** {@code firstBuckets} is for a table that has none yet; 0 if its constructor got no size. */
   record Sizing(float loadFactor, int firstBuckets) {}
@@ -29,15 +33,21 @@ final class SerialForm {
   /**
    * What a wrapper holds.
    *
-   * @param inner the first object that is no wrapper, which may be the stand-in of a collection;
-   *     null if an earlier call has met it, and there was no {@link #forget} since
+   * @param inner the first object that is no wrapper, which may be the stand-in of a collection
    * @param layers the rows of the wrappers, from the outside
    */
   record Wrapped(Object inner, List<Container> layers) {}
 
   Wrapped behind(Object wrapper) {
-    Stream read = read(wrapper, Wanted.INNER);
-    return new Wrapped(read.inner, List.copyOf(read.layers));
+    return read(List.of(wrapper), Wanted.INNER, seen -> new Wrapped(
+        Objects.requireNonNullElse(seen.inner, wrapper), List.copyOf(seen.layers)));
+  }
+
+  /** One of these distinct sets that is behind one of the wrappers, even if it has a stand-in. */
+  Optional<?> anyBehind(List<?> wrappers, List<?> sets) {
+    int index = read(Stream.concat(wrappers.stream(), sets.stream()).toList(), Wanted.INNER,
+        seen -> seen.lastRepeated - wrappers.size());
+    return index < 0 ? Optional.empty() : Optional.of(sets.get(index));
   }
 
   /** The enum of an {@code EnumMap}, of an {@code EnumSet}, or of a wrapper of such a set. */
@@ -48,43 +58,32 @@ final class SerialForm {
     if (!keys.isEmpty()) {
       return ((Enum<?>) keys.iterator().next()).getDeclaringClass();
     }
-    Class<?> type = read(container, Wanted.ENUM).enumType;
-    forget();
-    return type;
+    return read(List.of(container), Wanted.ENUM, seen -> seen.enumType);
   }
 
   /** For a {@code HashMap} or {@code HashSet}. Slow unless it is empty. */
   Sizing sizingOf(Object table) {
-    Stream read = read(table, Wanted.SIZING);
-    forget();
-    return table instanceof HashMap<?, ?> // whose fields are the load factor and the threshold
-        ? new Sizing(Float.intBitsToFloat((int) (read.fields >> Integer.SIZE)), (int) read.fields)
-        : new Sizing(read.loadFactor, read.buckets == DEFAULT_BUCKETS ? 0 : read.buckets);
+    return read(List.of(table), Wanted.SIZING, seen -> table instanceof HashMap<?, ?>
+        // Its fields, the load factor and the threshold, are the last eight bytes of its head.
+        ? new Sizing(Float.intBitsToFloat((int) (seen.fields >> Integer.SIZE)), (int) seen.fields)
+        : new Sizing(seen.loadFactor, seen.buckets == DEFAULT_BUCKETS ? 0 : seen.buckets));
   }
 
-  void forget() {
+  private <T> T read(List<?> values, Wanted wanted, Function<Recorder, T> facts) {
     try {
-      if (stream != null) {
-        stream.reset();
-        stream.root = null; // or the state could not be released
-        stream.inner = null;
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Stream read(Object value, Wanted wanted) {
-    try {
-      Stream used = stream == null ? new Stream(new Tail()) : stream;
-      stream = null; // after an exception it is of no use
+      Recorder used = idle == null ? new Recorder(new Tail()) : idle;
+      idle = null; // after an exception it is of no use
       try {
-        used.begin(value, wanted);
-        stream = used;
+        used.writeAll(values, wanted);
       } catch (Enough e) {
-        return used;
+        return facts.apply(used);
       }
-      return used;
+      T found = facts.apply(used);
+      used.reset();
+      used.root = null; // or the state could not be released
+      used.inner = null;
+      idle = used;
+      return found;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -107,31 +106,37 @@ final class SerialForm {
     }
   }
 
-  private static final class Stream extends ObjectOutputStream {
+  private static final class Recorder extends ObjectOutputStream {
     private final Tail tail;
     private final List<Container> layers = new ArrayList<>();
     private Wanted wanted;
     private Object root;
     private Object inner;
+    /** The position of the last value that showed nothing new. */
+    private int lastRepeated;
     private Class<?> enumType;
     private long fields;
     private int buckets;
     private float loadFactor;
 
-    Stream(Tail tail) throws IOException {
+    Recorder(Tail tail) throws IOException {
       super(tail);
       this.tail = tail;
       enableReplaceObject(true);
     }
 
-    void begin(Object value, Wanted what) throws IOException {
+    void writeAll(List<?> values, Wanted what) throws IOException {
       wanted = what;
-      root = value;
-      inner = null;
       enumType = null;
       buckets = 0;
+      lastRepeated = -1;
       layers.clear();
-      writeObject(value);
+      for (int i = 0; i < values.size(); i++) {
+        root = values.get(i);
+        inner = null;
+        writeObject(root);
+        lastRepeated = inner == null ? i : lastRepeated;
+      }
     }
 
     @Override

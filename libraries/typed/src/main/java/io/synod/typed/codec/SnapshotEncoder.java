@@ -34,16 +34,20 @@ class SnapshotEncoder extends Encoder {
   /** Null until it is needed. */
   private HashTables hashTables;
   private final Set<Change> changes = new LinkedHashSet<>();
-  private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
+  final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
   /** Most records have no part that can change, and the identity hash of each would be slow. */
   private final Set<Class<?>> writtenClasses = new HashSet<>();
   /** How many objects have ended, and how many fields they had. */
   int objects;
   long fields;
   private long mutables;
-  private String where;
+  /** The field that is being written, also after an exception. */
+  String where = "the state";
+  /** Format 4 writes every object only once, also if nothing in it can change. */
+  boolean isExact;
   private Orders orders = Orders.AS_ITERATED;
-  private Optional<String> beyondContent = Optional.empty();
+  /** The first thing that version 1 of the encoding would lose. */
+  Optional<String> beyondContent = Optional.empty();
 
   /** What becomes of the order of a hash table, and of that of {@code Set.of}. */
   enum Orders {
@@ -59,19 +63,13 @@ class SnapshotEncoder extends Encoder {
     FIXED
   }
 
-  private record Written(int number, boolean canChange, String where) {}
+  record Written(int number, boolean canChange, String where) {}
 
   private record Change(String where, String what) {}
 
   SnapshotEncoder(AppKryo kryo, int active, AllowedValues allowed) {
-    this(kryo, active, allowed, "the state");
-  }
-
-  /** For the content of that field. */
-  SnapshotEncoder(AppKryo kryo, int active, AllowedValues allowed, String where) {
     super(kryo, allowed);
     this.active = active;
-    this.where = where;
   }
 
   /** Has no effect unless all values are allowed. */
@@ -99,11 +97,6 @@ class SnapshotEncoder extends Encoder {
     SnapshotWriter.requireActive(version(), active);
   }
 
-  /** Whether an object is written only once. */
-  boolean keepsShared(boolean canChange) {
-    return canChange;
-  }
-
   /** Writes the tag and the number of an earlier object. */
   void reference(int number, boolean canChange) {
     writeByte(REFERENCE);
@@ -114,16 +107,6 @@ class SnapshotEncoder extends Encoder {
   final IllegalArgumentException tooDeep(KryoException cause) {
     return new IllegalArgumentException(where + " is nested too deeply, or contains itself: refer"
         + " to other records by a key", cause);
-  }
-
-  /** The field that is being written, also after an exception. */
-  String where() {
-    return where;
-  }
-
-  /** The first thing that version 1 of the encoding would lose. */
-  Optional<String> beyondContent() {
-    return beyondContent;
   }
 
   /** What a restore makes differently, each as a warning. */
@@ -155,7 +138,7 @@ class SnapshotEncoder extends Encoder {
     writeByte(tag);
     content.run();
     mutables += mutable ? 1 : 0;
-    if (keepsShared(mutables > mutablesBefore)) {
+    if (isExact || mutables > mutablesBefore) {
       written.put(value, new Written(objects, mutables > mutablesBefore, where));
       writtenClasses.add(value.getClass());
     }
@@ -195,8 +178,8 @@ class SnapshotEncoder extends Encoder {
 
   /** Even an empty collection has a kind, and can be shared. */
   @Override
-  boolean omitsEmpty(RecordField field) {
-    return field.since() > active;
+  boolean omits(RecordField field, Object value) {
+    return field.since() > active && isEmpty(field, value);
   }
 
   @Override
@@ -211,20 +194,9 @@ class SnapshotEncoder extends Encoder {
   }
 
   @Override
-  Comparator<?> comparatorOf(Collection<?> elements) {
-    return elements instanceof PriorityQueue<?> queue
-        ? queue.comparator() : super.comparatorOf(elements);
-  }
-
-  /** Called when a whole state is written. Warns of each field that may have a view. */
-  final void requireNoViews() {
-    views.find(written.keySet(), kryo.wrappers).ifPresent(field -> {
-      throw new IllegalArgumentException("a collection in " + field + " is a view of another one,"
-          + " which a snapshot cannot restore: copy it, or take the view where you need it");
-    });
-    views.ranges().forEach(field -> kryo.codecs.warnOnce(field + " has a range of a sorted set. It"
-        + " comes back without its bounds, as a copy that no longer follows that set, and then"
-        + " replicas can differ: copy it into a TreeSet, or take the range where you need it"));
+  Comparator<?> comparatorOf(Object container, Container declared) {
+    return container instanceof PriorityQueue<?> queue
+        ? queue.comparator() : super.comparatorOf(container, declared);
   }
 
   @Override
@@ -235,9 +207,10 @@ class SnapshotEncoder extends Encoder {
     requireFound(real.keySet(), key, mutablesBefore);
   }
 
+  /** The snapshot of a state on disk has the entries of its tables in files. */
   @Override
-  Map<?, ?> entriesOf(Table<?, ?> table) {
-    return kryo.tables.inHeap().apply(table);
+  void table(Table<?, ?> table, ValueCodec key, ValueCodec value) {
+    map(kryo.tables.inHeap().apply(table), Container.MAP, key, value);
   }
 
   /** A set no longer finds an element that has changed, but the restored set would. */
@@ -298,13 +271,9 @@ class SnapshotEncoder extends Encoder {
       hashTables = hashTables == null ? new HashTables(kryo.serial) : hashTables;
       hashTables.unusualBits(value, where, this::changed).ifPresent(bits -> {
         writeVarInt(WITH_BUCKETS, true);
-        writeByte(buckets(bits));
+        writeByte(isExact ? bits : HashTables.allocated(bits));
       });
     }
-  }
-
-  int buckets(int bits) {
-    return HashTables.allocated(bits);
   }
 
   @Override

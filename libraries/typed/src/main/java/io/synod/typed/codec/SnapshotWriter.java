@@ -48,7 +48,7 @@ public final class SnapshotWriter {
     return codecs.use(codec -> {
       SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version(), allowed);
       out.writeBytes(new byte[HEADER]);
-      writeHead(out, state.version(), agreement);
+      out.writeBytes(head(state, agreement));
       walk(out, state);
       out.getBuffer()[HEADER - 1] = formatOf(out.used());
       return out;
@@ -57,17 +57,19 @@ public final class SnapshotWriter {
 
   private static void walk(SnapshotEncoder out, ReplicatedState state) {
     out.state(state);
-    out.requireNoViews();
+    out.views.requireNone(out.written.keySet(), out.kryo);
   }
 
   private static byte formatOf(AllowedValues allowed) {
     return allowed == AllowedValues.BASIC ? BASIC : FULL;
   }
 
-  private static void writeHead(Output out, int version, Optional<byte[]> agreement) {
-    out.writeVarInt(version, true);
+  private static byte[] head(ReplicatedState state, Optional<byte[]> agreement) {
+    Output out = new Output(HEADER, -1);
+    out.writeVarInt(state.version(), true);
     out.writeBoolean(agreement.isPresent());
     agreement.ifPresent(out::writeBytes);
+    return out.toBytes();
   }
 
   /**
@@ -79,7 +81,7 @@ public final class SnapshotWriter {
   public SnapshotContent captureEarliest(
       ReplicatedState state, boolean besideOlderSynod, boolean hasDisk) {
     SnapshotEncoder whole = whole(state, Optional.empty(), AllowedValues.BASIC);
-    Optional<String> loss = whole.beyondContent();
+    Optional<String> loss = whole.beyondContent;
     if (besideOlderSynod && loss.isPresent()) {
       throw new IllegalStateException(
           loss.get() + ", and " + Feature.NOTES.refusal("a snapshot that keeps this"));
@@ -90,7 +92,7 @@ public final class SnapshotWriter {
       try {
         codecs.use(codec -> {
           Decoder in = new TrialDecoder(codec.forState(), second);
-          in.setPosition(HEADER + Output.varIntLength(state.version(), true) + 1);
+          in.setPosition(HEADER + head(state, Optional.empty()).length);
           Object copy = in.object();
           return first == null ? copy
               : codec.decode(ReplicatedState.class, first, codecs.schema.version());
@@ -109,19 +111,13 @@ public final class SnapshotWriter {
    */
   public Captured capture(ReplicatedState state, Optional<byte[]> agreement, AllowedValues allowed,
       FormatHistory history, boolean warns) {
-    Draft draft = draft(state, allowed, history, SnapshotEncoder.Orders.KEPT, warns);
-    return finishing(draft, agreement, allowed, history);
+    return capture(state, agreement, allowed, history, warns, SnapshotEncoder.Orders.KEPT);
   }
 
-  Captured captureImport(ReplicatedState state) {
-    Draft draft = draft(
-        state, AllowedValues.FULL, FormatHistory.EXACT, SnapshotEncoder.Orders.IMPORTED, true);
-    return finishing(draft, Optional.empty(), AllowedValues.FULL, FormatHistory.EXACT);
-  }
-
-  private Draft draft(ReplicatedState state, AllowedValues allowed, FormatHistory history,
-      SnapshotEncoder.Orders orders, boolean warns) {
-    return codecs.use(codec -> {
+  Captured capture(ReplicatedState state, Optional<byte[]> agreement, AllowedValues allowed,
+      FormatHistory history, boolean warns, SnapshotEncoder.Orders orders) {
+    byte[] head = head(state, agreement);
+    Draft draft = codecs.use(codec -> {
       DraftEncoder out = history == FormatHistory.EARLIER
           ? new DraftEncoder(codec.forState(), state.version(), allowed)
           : new ExactEncoder(codec.forState(), state.version());
@@ -131,16 +127,12 @@ public final class SnapshotWriter {
       }
       return out.draft();
     });
-  }
-
-  private Captured finishing(
-      Draft draft, Optional<byte[]> agreement, AllowedValues allowed, FormatHistory history) {
     return stream -> {
       Output out = new Output(stream, Postponed.PIECE_BYTES);
       try {
         long heapBytes = codecs.use(codec -> history == FormatHistory.EARLIER
-            ? finishNearest(codec, draft, agreement, allowed, out)
-            : finishExact(codec, draft, agreement, history, out));
+            ? finishNearest(codec, draft, head, allowed, out)
+            : finishExact(codec, draft, head, history, out));
         out.flush();
         return heapBytes;
       } catch (RuntimeException e) {
@@ -150,12 +142,12 @@ public final class SnapshotWriter {
   }
 
   private static long finishNearest(
-      Codec codec, Draft draft, Optional<byte[]> agreement, AllowedValues allowed, Output out) {
-    if (!OutlineTrial.passesWithStandIns(codec, draft)) {
-      OutlineTrial.run(codec, draft, false);
+      Codec codec, Draft draft, byte[] head, AllowedValues allowed, Output out) {
+    if (!OutlineDecoder.passesWithStandIns(codec, draft)) {
+      OutlineDecoder.run(codec, draft, false);
     }
     out.writeBytes(new byte[] {0, 0, formatOf(allowed)});
-    writeHead(out, draft.version(), agreement);
+    out.writeBytes(head);
     draft.writeNearest(codec, out);
     if (out.total() > MAX_EARLIER_BYTES) {
       throw new IllegalStateException(
@@ -165,17 +157,17 @@ public final class SnapshotWriter {
   }
 
   private long finishExact(
-      Codec codec, Draft draft, Optional<byte[]> agreement, FormatHistory history, Output out) {
+      Codec codec, Draft draft, byte[] head, FormatHistory history, Output out) {
     boolean modifiable =
-        !OutlineTrial.passesWithStandIns(codec, draft) && needsChanges(codec, draft);
+        !OutlineDecoder.passesWithStandIns(codec, draft) && needsChanges(codec, draft);
     out.writeBytes(new byte[] {0, 0, EXACT, (byte) history.ordinal()});
     out.writeBoolean(modifiable);
-    int[] shared = draft.exact().orElseThrow().shared();
+    int[] shared = draft.shared().orElseThrow();
     out.writeVarInt(shared.length, true);
     for (int i = 0; i < shared.length; i++) {
       out.writeVarInt(shared[i] - (i == 0 ? 0 : shared[i - 1]), true);
     }
-    writeHead(out, draft.version(), agreement);
+    out.writeBytes(head);
     long heapBytes = ValueEncoder.write(codec, draft, out);
     out.writeVarLong(heapBytes, true);
     return heapBytes;
@@ -184,10 +176,10 @@ public final class SnapshotWriter {
   /** Whether a constructor works only with the modifiable collections of earlier formats. */
   private boolean needsChanges(Codec codec, Draft draft) {
     try {
-      OutlineTrial.run(codec, draft, false);
+      OutlineDecoder.run(codec, draft, false);
       return false;
     } catch (RuntimeException e) {
-      OutlineTrial.run(codec, draft, true);
+      OutlineDecoder.run(codec, draft, true);
       codecs.warnOnce("the read-only collections of the state come back modifiable, because with"
           + " them " + e.getMessage() + ". Let a constructor change only a copy");
       return true;

@@ -75,7 +75,8 @@ public final class TableCodec {
   public byte[] encode(Object value, AllowedValues allowed) {
     Encoder written = codecs.use(codec -> {
       try {
-        SnapshotEncoder out = new SnapshotEncoder(codec.forState(), 1, allowed, name);
+        SnapshotEncoder out = new SnapshotEncoder(codec.forState(), 1, allowed);
+        out.where = name;
         write(out.with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
         out.changes().forEach(codecs::warnOnce);
         return out;

@@ -22,6 +22,7 @@ class TrialDecoder extends SnapshotDecoder {
   private final Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The objects of which a constructor has kept only a copy, and the fields. */
   private final IdentityHashMap<Object, String> copied = new IdentityHashMap<>();
+  boolean checks = true;
 
   TrialDecoder(AppKryo kryo, byte[] bytes) {
     super(kryo, bytes);
@@ -47,7 +48,7 @@ class TrialDecoder extends SnapshotDecoder {
 
   @Override
   void filled(int elements, int size) {
-    if (size != elements) {
+    if (checks && size != elements) {
       throw new IllegalArgumentException("a set or map has elements that have become equal: do not"
           + " change an element or a key after it was added");
     }
@@ -55,6 +56,9 @@ class TrialDecoder extends SnapshotDecoder {
 
   @Override
   void created(Object record, RecordField field, Object given) {
+    if (!checks) {
+      return;
+    }
     Object held = given == null ? field.stored(record) : field.held(record);
     if (!Objects.equals(given, held)
         && !Arrays.equals(canonical(field, given), canonical(field, held))) {

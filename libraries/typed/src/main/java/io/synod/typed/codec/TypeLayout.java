@@ -45,7 +45,7 @@ public record TypeLayout(
     Class<?> state = values.schema.state();
     List<Part> parts = new ArrayList<>();
     if (type.isEnum()) {
-      EnumSerializer.constants(type).forEach(constant -> parts.add(
+      Enums.constants(type).forEach(constant -> parts.add(
           new Part(name(constant, constant.getName()), "", since(constant))));
     } else if (type.isRecord()) {
       for (RecordComponent field : type.getRecordComponents()) {

@@ -1,5 +1,9 @@
 package io.synod.typed.codec;
 
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.Serializer;
+import com.esotericsoftware.kryo.kryo5.io.Input;
+import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,6 +62,21 @@ record ValueCodec(
         write(out, value);
       }
     }, in -> in.readBoolean() ? read(in) : null, empty, isComposed() ? nature : Nature.PLAIN);
+  }
+
+  /** For Kryo, which writes the number of the type first. */
+  Serializer<Object> serializer() {
+    return new Serializer<>(false, true) {
+      @Override
+      public void write(Kryo kryo, Output output, Object value) {
+        ValueCodec.this.write((Encoder) output, value);
+      }
+
+      @Override
+      public Object read(Kryo kryo, Input input, Class<?> type) {
+        return ValueCodec.this.read((Decoder) input);
+      }
+    };
   }
 
   void write(Encoder out, Object value) {

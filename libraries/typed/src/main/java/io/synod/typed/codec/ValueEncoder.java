@@ -32,8 +32,7 @@ final class ValueEncoder extends SnapshotEncoder {
     ValueEncoder values = new ValueEncoder(codec, draft, out);
     draft.writeTo(out, values::fill);
     SnapshotWriter.requireActive(values.version(), draft.version());
-    return out.total() + values.shared.objects() * VALUE_BYTES
-        + draft.exact().orElseThrow().heapBytes();
+    return out.total() + values.shared.objects() * VALUE_BYTES + draft.heapBytes();
   }
 
   private void fill(Gaps.Cursor gap) {

@@ -10,7 +10,6 @@ import java.util.Spliterator;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 
 /**
  * Finds sets that show another part of the state, although their class does not say so. Restored,
@@ -28,22 +27,23 @@ final class Views {
     }
   }
 
-  /** The field of a view, given all objects of the state that can change, by their identity. */
-  Optional<String> find(Set<Object> mutable, Wrappers serial) {
-    if (candidates.isEmpty()) {
-      return Optional.empty();
-    }
+  /** Throws if there is a view, given all objects of the state that can change, by identity. */
+  void requireNone(Set<Object> mutable, AppKryo kryo) {
     IdentityHashMap<Object, Object> keySets = new IdentityHashMap<>();
-    return candidates.stream()
+    candidates.stream()
         .filter(one -> one.set instanceof ConcurrentHashMap.KeySetView<?, ?> keys
             && (mutable.contains(keys.getMap())
                 || keySets.computeIfAbsent(keys.getMap(), first -> keys) != keys))
-        .findFirst().or(() -> ofEnumSet(mutable, serial)).map(Candidate::where);
-  }
-
-  /** The fields of ranges. Only a write could tell whether the state has the set that one shows. */
-  Stream<String> ranges() {
-    return candidates.stream().filter(one -> isRange(one.set)).map(Candidate::where).distinct();
+        .findFirst().or(() -> ofEnumSet(mutable, kryo.serial)).ifPresent(view -> {
+          throw new IllegalArgumentException("a collection in " + view.where + " is a view of"
+              + " another one, which a snapshot cannot restore: copy it, or take the view where"
+              + " you need it");
+        });
+    // Only a write could tell whether the state has the set that a range shows.
+    candidates.stream().filter(one -> isRange(one.set)).map(Candidate::where).distinct()
+        .forEach(field -> kryo.codecs.warnOnce(field + " has a range of a sorted set. It comes back"
+            + " without its bounds, as a copy that no longer follows that set, and then replicas"
+            + " can differ: copy it into a TreeSet, or take the range where you need it"));
   }
 
   /** Only the spliterator tells the result of {@code headSet} and the like from a whole set. */
@@ -55,10 +55,11 @@ final class Views {
         && !set.spliterator().hasCharacteristics(Spliterator.CONCURRENT);
   }
 
-  private Optional<Candidate> ofEnumSet(Set<Object> mutable, Wrappers serial) {
+  private Optional<Candidate> ofEnumSet(Set<Object> mutable, SerialForm serial) {
     List<Candidate> wrappers =
         candidates.stream().filter(one -> Wrappers.isWrapper(one.set)).toList();
-    return serial.anyBehind(wrappers.stream().map(Candidate::set).toList(),
+    return wrappers.isEmpty() ? Optional.empty() : serial
+        .anyBehind(wrappers.stream().map(Candidate::set).toList(),
             mutable.stream().filter(EnumSet.class::isInstance).toList())
         .flatMap(shown -> wrappers.stream()
             .filter(one -> serial.anyBehind(List.of(one.set), List.of(shown)).isPresent())

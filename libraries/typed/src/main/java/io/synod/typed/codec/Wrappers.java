@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -130,7 +129,7 @@ final class Wrappers {
   /** Spares the look behind a wrapper that promises an order. */
   private Object content(Object value) {
     return !isWrapper(value) || value instanceof List<?> || value instanceof SortedSet<?>
-        || value instanceof SortedMap<?, ?> ? value : behind(value).inner();
+        || value instanceof SortedMap<?, ?> ? value : serial.behind(value).inner();
   }
 
   /** The collection or map behind all wrappers; any other value as it is. */
@@ -138,7 +137,7 @@ final class Wrappers {
     if (!isWrapper(value)) {
       return value;
     }
-    Object found = behind(value).inner();
+    Object found = serial.behind(value).inner();
     return isReal(found) ? found : value;
   }
 
@@ -147,15 +146,8 @@ final class Wrappers {
     return found instanceof Iterable<?> || found instanceof Map<?, ?>;
   }
 
-  private SerialForm.Wrapped behind(Object wrapper) {
-    SerialForm.Wrapped found = serial.behind(wrapper);
-    serial.forget();
-    return new SerialForm.Wrapped(
-        Objects.requireNonNullElse(found.inner(), wrapper), found.layers());
-  }
-
   Opened open(Object value) {
-    SerialForm.Wrapped found = behind(value);
+    SerialForm.Wrapped found = serial.behind(value);
     Container row = Collections.min(found.layers());
     boolean isChecked = found.layers().contains(Container.CHECKED);
     if (isReal(found.inner())) {
@@ -201,13 +193,5 @@ final class Wrappers {
           ? new TreeSet<>(sorted) : ReadOnly.ofLibrary(new LinkedHashSet<>(set));
     }
     return ReadOnly.ofLibrary(new ArrayList<>((Collection<?>) value));
-  }
-
-  /** One of these distinct sets that is behind one of the wrappers, even if it has a stand-in. */
-  <T> Optional<T> anyBehind(List<?> wrappers, List<T> sets) {
-    wrappers.forEach(serial::behind);
-    Optional<T> found = sets.stream().filter(set -> serial.behind(set).inner() == null).findFirst();
-    serial.forget();
-    return found;
   }
 }

@@ -1,6 +1,8 @@
 package io.synod.typed.codec;
 
+import io.synod.api.heap.HeapClaim;
 import java.util.Collection;
+import java.util.LinkedList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,25 +10,30 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Restores the outline of a {@link Draft} as a trial. It takes the postponed values as they are,
- * and builds no large collection if {@link StandIns} will do.
+ * Restores the outline of a {@link Draft}, as a trial or for a comparison. It takes the postponed
+ * values as they are, and builds no large collection if {@link StandIns} will do.
  */
-final class OutlineTrial extends TrialDecoder {
+final class OutlineDecoder extends TrialDecoder {
   private final Gaps.Cursor gaps;
   private final Optional<StandIns> standIns;
+  /** Null in a trial. A comparison claims its heap, and takes whatever the constructors make. */
+  private final HeapClaim heap;
 
-  private OutlineTrial(AppKryo kryo, Draft draft, Optional<StandIns> standIns, boolean modifiable) {
+  OutlineDecoder(
+      AppKryo kryo, Draft draft, Optional<StandIns> standIns, boolean modifiable, HeapClaim heap) {
     super(kryo, draft.outline().read());
     this.gaps = draft.gaps().cursor();
     this.standIns = standIns;
-    draft.exact().ifPresent(exact -> beExact(exact.shared(), modifiable));
+    this.heap = heap;
+    checks = heap == null;
+    draft.shared().ifPresent(numbers -> beExact(numbers, modifiable));
   }
 
   /** False if only {@link #run} can tell. */
   static boolean passesWithStandIns(Codec codec, Draft draft) {
     StandIns standIns = new StandIns();
     try {
-      new OutlineTrial(codec.forState(), draft, Optional.of(standIns), false).object();
+      new OutlineDecoder(codec.forState(), draft, Optional.of(standIns), false, null).object();
       return !standIns.areTouched();
     } catch (RuntimeException | AssertionError e) {
       return false;
@@ -35,7 +42,7 @@ final class OutlineTrial extends TrialDecoder {
 
   /** Throws unless it gets the state that was saved. */
   static void run(Codec codec, Draft draft, boolean modifiable) {
-    new OutlineTrial(codec.forState(), draft, Optional.empty(), modifiable).object();
+    new OutlineDecoder(codec.forState(), draft, Optional.empty(), modifiable, null).object();
   }
 
   @Override
@@ -58,8 +65,11 @@ final class OutlineTrial extends TrialDecoder {
   Object container(Container row, Supplier<Object> content, UnaryOperator<Object> finish) {
     Object read = content.get();
     if (gaps.endingAt(total()) instanceof Draft.Content postponed) {
-      if (standIns.isPresent()) {
+      // The compared bytes show a linked list, because Undeclared knows it by its class.
+      if (standIns.isPresent() && (checks || !(read instanceof LinkedList<?>))) {
         return standIns.get().of(row == Container.SET_OF ? Set.of() : read, postponed.values());
+      } else if (heap != null) {
+        heap.add(postponed.values().count() * Draft.bytesOfEntry(read));
       }
       postponed.values().addTo(read);
       filled(postponed.values().count(),
