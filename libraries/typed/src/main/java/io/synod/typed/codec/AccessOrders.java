@@ -30,7 +30,7 @@ final class AccessOrders {
   }
 
   @SuppressWarnings("unchecked") // only the clone gets other keys
-  private static boolean isShownByClone(LinkedHashMap<?, ?> map) {
+  static boolean isShownByClone(LinkedHashMap<?, ?> map) {
     Map<Object, Object> clone = (Map<Object, Object>) map.clone();
     clone.clear();
     clone.put(0, "");

@@ -112,7 +112,7 @@ final class ExactEncoder extends DraftEncoder {
 
   /** Writes the value if it is a wrapper. */
   private boolean wrapped(Object value, Consumer<Object> content) {
-    if (!Wrappers.isWrapper(value)) {
+    if (!Wrappers.isWrapper(supported(value))) {
       return false;
     }
     Wrappers.Opened opened = kryo.wrappers.open(value);
@@ -155,7 +155,7 @@ final class ExactEncoder extends DraftEncoder {
 
   /** {@code copyOf} returns a list that refuses null as it is, which spares the exception. */
   @SuppressWarnings("ReferenceEquality") // the identity is the answer
-  private static boolean takesNull(List<?> list) {
+  static boolean takesNull(List<?> list) {
     for (int i = 0; i < list.size(); i++) {
       if (Objects.isNull(list.get(i))) {
         return true;

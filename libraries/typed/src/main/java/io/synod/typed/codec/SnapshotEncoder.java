@@ -45,6 +45,7 @@ class SnapshotEncoder extends Encoder {
   String where = "the state";
   /** Format 4 writes every object only once, also if nothing in it can change. */
   boolean isExact;
+  List<JdkAssumption> broken = List.of();
   private Orders orders = Orders.AS_ITERATED;
   /** The first thing that version 1 of the encoding would lose. */
   Optional<String> beyondContent = Optional.empty();
@@ -184,7 +185,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    Collection<?> real = (Collection<?>) kryo.wrappers.unwrap(elements);
+    Collection<?> real = (Collection<?>) kryo.wrappers.unwrap(supported(elements));
     long mutablesBefore = mutables;
     container(real, declared, () -> super.collection(real, declared, element));
     if (real instanceof Set<?> set) {
@@ -201,7 +202,7 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    Map<?, ?> real = (Map<?, ?>) kryo.wrappers.unwrap(map);
+    Map<?, ?> real = (Map<?, ?>) kryo.wrappers.unwrap(supported(map));
     long mutablesBefore = mutables;
     container(real, declared, () -> super.map(real, declared, key, value));
     requireFound(real.keySet(), key, mutablesBefore);
@@ -225,10 +226,21 @@ class SnapshotEncoder extends Encoder {
     }
   }
 
+  /** Returns that collection or map, unless this JDK would give it wrong bytes. */
+  final Object supported(Object value) {
+    for (int i = 0; i < broken.size(); i++) {
+      if (broken.get(i).concerns(value)) {
+        throw refusal("is a " + value.getClass().getName() + ". " + broken.get(i).failure());
+      }
+    }
+    return value;
+  }
+
   private void container(Object value, Container declared, Runnable content) {
-    Container own = Container.of(value, kryo.codecs.accessOrders).orElseThrow(() -> refusal(
-        "has the class " + value.getClass().getName() + ", which a snapshot cannot restore: copy it"
-            + " into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
+    Container own = Container.of(supported(value), kryo.codecs.accessOrders).orElseThrow(
+        () -> refusal("has the class " + value.getClass().getName() + ", which a snapshot cannot"
+            + " restore: copy it into an ArrayList, ArrayDeque, LinkedHashSet, TreeSet,"
+            + " LinkedHashMap or TreeMap"));
     Container row = stored(own, value, declared);
     if (own == Container.OF_LIBRARY) {
       ReadOnly.loss(value, value.getClass()).ifPresent(this::changed);

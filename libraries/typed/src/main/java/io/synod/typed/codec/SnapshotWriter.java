@@ -6,6 +6,7 @@ import io.synod.api.format.Feature;
 import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,6 +28,7 @@ public final class SnapshotWriter {
   private static final long MAX_EARLIER_BYTES = Integer.MAX_VALUE - 8;
 
   private final Codecs codecs;
+  private final List<JdkAssumption> broken;
 
   /** The rest of a snapshot, for any thread. It fails unless the state could be restored. */
   public interface Captured {
@@ -34,8 +36,15 @@ public final class SnapshotWriter {
     long writeTo(OutputStream out) throws IOException;
   }
 
+  /** Warns if this JDK lacks something that snapshots rely on. */
   public SnapshotWriter(Codecs codecs) {
+    this(codecs, JdkAssumption.BROKEN);
+  }
+
+  SnapshotWriter(Codecs codecs, List<JdkAssumption> broken) {
     this.codecs = codecs;
+    this.broken = broken;
+    broken.forEach(one -> codecs.warnOnce(one.failure()));
   }
 
   /** Encodes all at once. In format 3 only if it needs that, for consumers of earlier releases. */
@@ -55,7 +64,8 @@ public final class SnapshotWriter {
     });
   }
 
-  private static void walk(SnapshotEncoder out, ReplicatedState state) {
+  private void walk(SnapshotEncoder out, ReplicatedState state) {
+    out.broken = broken;
     out.state(state);
     out.views.requireNone(out.written.keySet(), out.kryo);
   }

@@ -47,7 +47,7 @@ final class Views {
   }
 
   /** Only the spliterator tells the result of {@code headSet} and the like from a whole set. */
-  private static boolean isRange(Set<?> set) {
+  static boolean isRange(Set<?> set) {
     if (set instanceof TreeSet<?>) {
       return !set.spliterator().hasCharacteristics(Spliterator.SIZED | Spliterator.SORTED);
     }
