@@ -238,7 +238,8 @@ class SnapshotTest {
       try {
         replica.restore(bytes);
       } catch (IOException e) {
-        assertThat(e).hasMessageStartingWith(SnapshotReader.formatOf(bytes) > 4 ? "the typed" : "cannot read");
+        assertThat(e).hasMessageStartingWith(
+            SnapshotReader.formatOf(bytes) > 4 ? "the typed" : "cannot read");
       }
     });
   }

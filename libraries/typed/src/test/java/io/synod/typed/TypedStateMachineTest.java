@@ -202,8 +202,9 @@ class TypedStateMachineTest {
     reasons.put(Late.class, "make it an Optional");
     reasons.put(Elsewhere.class, "needs the state");
     reasons.put(OtherResult.class, "the result of OtherResult: ");
-    reasons.forEach((type, reason) -> assertThatThrownBy(() -> Internals.newCodec(TYPES.add(99, type)))
-        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(reason));
+    reasons.forEach((type, reason) ->
+        assertThatThrownBy(() -> Internals.newCodec(TYPES.add(99, type)))
+            .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(reason));
     assertThatThrownBy(() -> TYPES.add(3, Late.class)).hasMessageContaining("number 3");
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 
 /** The bytes of a comparator: 0 and a record or enum, or the number of one of the JDK's. */
 final class Comparators {
+  static final String REMEDY = "let an enum or a record implement Comparator, and add it to Types";
   /** Numbered from 1, so new ones come last. */
   private static final List<Comparator<String>> OF_JDK = List.of(
       Comparator.naturalOrder(), Comparator.reverseOrder(), String.CASE_INSENSITIVE_ORDER,
@@ -24,7 +25,7 @@ final class Comparators {
         + " which cannot be stored: " + (type.getName().endsWith("NaturalOrdering") // of Guava
             ? "add the elements to a new TreeSet or TreeMap without a comparator, or with"
                 + " Comparator.reverseOrder()"
-            : "let an enum or a record implement Comparator, and add it to Types");
+            : REMEDY);
   }
 
   static void write(Encoder out, Comparator<?> order) {

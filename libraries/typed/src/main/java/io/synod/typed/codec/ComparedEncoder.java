@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Writes results and events, whose bytes replicas compare. So they show neither the order of a hash
- * table, nor whether a collection has been restored, which takes off its kryo.wrappers.
+ * table, nor whether a collection has been restored, which takes off its wrappers.
  */
 final class ComparedEncoder extends Encoder {
   private boolean showsOrder;

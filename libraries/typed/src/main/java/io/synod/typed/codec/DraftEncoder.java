@@ -1,7 +1,6 @@
 package io.synod.typed.codec;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,37 +46,27 @@ class DraftEncoder extends SnapshotEncoder {
     writeVarInt(number, true);
   }
 
-  /** Only a snapshot can name the class, because replicas compare the refusals of results. */
-  @Override
-  void order(Comparator<?> comparator) {
-    if (comparator != null && !Comparators.canWrite(comparator)) {
-      throw refusal(Comparators.whyNot(comparator));
-    }
-    super.order(comparator);
-  }
-
   @Override
   void elements(Collection<?> elements, ValueCodec element) {
-    if (!pays(elements.size()) || !postpones(elements, elements.size(), List.of(element))) {
+    if (!postpones(elements, elements.size(), element)) {
       super.elements(elements, element);
     }
   }
 
   @Override
   void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
-    if (!pays(map.size()) || !postpones(map, map.size(), List.of(key, value))) {
+    if (!postpones(map, map.size(), key, value)) {
       super.entries(map, key, value);
     }
   }
 
-  private boolean pays(int size) {
+  /** Leaves a gap for the content of a large collection or map, if all of it is immutable. */
+  private boolean postpones(Object container, int size, ValueCodec... codecs) {
     claim(size * Draft.PLACE_BYTES);
-    return size >= LARGE && kryo.getDepth() < Codec.MAX_DEPTH;
-  }
-
-  /** Leaves a gap for the content of a collection or map, if all of it is immutable. */
-  private boolean postpones(Object container, int size, List<ValueCodec> codecs) {
-    Postponed content = new Postponed(codecs, size, where, kryo.getDepth(), allowed());
+    if (size < LARGE || kryo.getDepth() >= Codec.MAX_DEPTH) {
+      return false;
+    }
+    Postponed content = new Postponed(List.of(codecs), size, where, kryo.getDepth(), allowed());
     if (!content.takeFrom(container, kryo.immutables)) {
       return false;
     }

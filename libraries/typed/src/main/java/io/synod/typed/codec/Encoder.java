@@ -44,6 +44,14 @@ class Encoder extends Output {
   private boolean expectsNull;
   /** Null unless it must leave heap to the node. */
   HeapClaim heap;
+  /** The field that is being written, also after an exception. Null if no message names it. */
+  String where;
+  /** Whether a refusal may name a class. That of a result must not: replicas compare its text. */
+  boolean namesClasses;
+  /** Whether the results of {@code Set.of} and {@code Map.of} get the {@link FixedOrder}. */
+  boolean sortsRandomOrders;
+  /** Null, or gets each collection and map before it is written. */
+  Consumer<Object> observer;
 
   Encoder(AppKryo kryo) {
     this(kryo, AllowedValues.FULL);
@@ -183,7 +191,14 @@ class Encoder extends Output {
 
   void field(RecordField field, Object value) {
     uses(field.since());
-    field.codec().write(this, value);
+    String outer = where;
+    if (outer == null) { // with G1, each store costs a fence
+      field.codec().write(this, value);
+    } else {
+      where = field.name();
+      field.codec().write(this, value);
+      where = outer;
+    }
   }
 
   /** Whether a field at the end of a record is left out if it has this value. */
@@ -205,14 +220,21 @@ class Encoder extends Output {
   }
 
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
-    order(comparatorOf(elements, declared));
+    begin(elements, declared);
     elements(sorts(elements) ? new FixedOrder(kryo, fieldsUpTo).of(elements, element) : elements,
         element);
   }
 
+  private void begin(Object container, Container declared) {
+    if (observer != null) {
+      observer.accept(container);
+    }
+    order(comparatorOf(container, declared));
+  }
+
   /** Whether that collection or map is written in the {@link FixedOrder}. */
   boolean sorts(Object container) {
-    return false;
+    return sortsRandomOrders && kryo.wrappers.hasRandomOrder(container);
   }
 
   /** What to write for a collection or map in such a field. Null for the natural order. */
@@ -229,7 +251,7 @@ class Encoder extends Output {
   }
 
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-    order(comparatorOf(map, declared));
+    begin(map, declared);
     entries(sorts(map) ? new FixedOrder(kryo, fieldsUpTo).of(map, key) : map, key, value);
   }
 
@@ -297,8 +319,8 @@ class Encoder extends Output {
     if (comparator == null) {
       return;
     } else if (!Comparators.canWrite(comparator) && allowed != AllowedValues.REQUEST) {
-      throw refusal("has a comparator that cannot be stored, such as a lambda: let an enum or a"
-          + " record implement Comparator, and add it to Types");
+      throw refusal(namesClasses ? Comparators.whyNot(comparator) : "has a comparator that cannot"
+          + " be stored, such as a lambda: " + Comparators.REMEDY);
     }
     needs(AllowedValues.FULL,
         () -> refusal("has a comparator: use the natural order of its elements").getMessage());
@@ -307,8 +329,9 @@ class Encoder extends Output {
   }
 
   /** Says what is wrong with the collection that is being written. */
-  IllegalArgumentException refusal(String what) {
-    return new IllegalArgumentException("a collection " + what);
+  final IllegalArgumentException refusal(String what) {
+    return new IllegalArgumentException(
+        "a collection " + (where == null ? "" : "in " + where + " ") + what);
   }
 
   final void uses(int since) {

@@ -35,7 +35,7 @@ final class ExactEncoder extends DraftEncoder {
   private static final int BOX_BYTES = 16;
 
   private final BitSet shared = new BitSet();
-  private final Map<Object, byte[]> encoded = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, byte[]> encoded = new IdentityHashMap<>();
   private long heapBytes;
 
   ExactEncoder(AppKryo kryo, int active) {

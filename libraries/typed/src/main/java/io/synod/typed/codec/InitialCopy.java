@@ -5,9 +5,7 @@ import io.synod.api.format.QuickHash;
 import io.synod.typed.Warnings;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,7 +20,7 @@ public final class InitialCopy {
   private final long hashOfOriginal;
   private final ReplicatedState copy;
   private final AllowedValues needs;
-  private final Set<Found> lost;
+  private final Set<Found> lost = new LinkedHashSet<>();
 
   /** A collection in a field. {@code row} is empty if the table lacks its class. */
   private record Found(String where, Class<?> type, Optional<Container> row) {
@@ -37,17 +35,23 @@ public final class InitialCopy {
   }
 
   public InitialCopy(Codec codec, ReplicatedState original) {
-    Walk out = new Walk(codec.forState(), false);
-    byte[] bytes = Codec.encode(original, out);
+    Encoder out = encoder(codec);
     this.codecs = out.kryo.codecs;
     this.original = original;
+    out.observer = container -> lost.add(found(out, container));
+    byte[] bytes = Codec.encode(original, out);
     hashOfOriginal = QuickHash.of(bytes);
     copy = codec.decode(ReplicatedState.class, bytes, 1, AllowedValues.FULL);
     needs = out.used() == AllowedValues.BASIC ? AllowedValues.BASIC : AllowedValues.FULL;
-    Walk again = new Walk(codec.forState(), true);
-    again.object(copy); // a constructor may have made the classes again
-    lost = out.found;
-    lost.removeAll(again.found);
+    Encoder again = encoder(codec);
+    again.observer = container -> { // a constructor may have made the classes again
+      Found kept = found(again, container);
+      lost.remove(kept);
+      if (kept.row.equals(Optional.of(Container.MAP))) { // before it grows
+        codecs.accessOrders.remember(again.kryo.wrappers.unwrap(container), false);
+      }
+    };
+    again.object(copy);
   }
 
   public ReplicatedState state() {
@@ -71,7 +75,7 @@ public final class InitialCopy {
       if (!Feature.EXACT_SNAPSHOTS.isIn(level)) {
         throw new IllegalStateException(Feature.EXACT_SNAPSHOTS.refusal("an exact import"));
       } else if (hashOfOriginal != codecs.use(
-          codec -> QuickHash.of(Codec.encode(original, new Walk(codec.forState(), false))))) {
+          codec -> QuickHash.of(Codec.encode(original, encoder(codec))))) {
         throw new IllegalStateException("the state was changed after the state machine got it");
       }
       Chunks bytes = new Chunks();
@@ -85,50 +89,16 @@ public final class InitialCopy {
     }
   }
 
-  /** Writes a state, and notes its collections. */
-  private static final class Walk extends Encoder {
-    private final Set<Found> found = new LinkedHashSet<>();
-    private final boolean isOfCopy;
-    private String where = "the state";
+  private static Encoder encoder(Codec codec) {
+    Encoder out = new Encoder(codec.forState());
+    out.where = "the state";
+    out.namesClasses = true;
+    out.sortsRandomOrders = true;
+    return out;
+  }
 
-    Walk(AppKryo kryo, boolean isOfCopy) {
-      super(kryo);
-      this.isOfCopy = isOfCopy;
-    }
-
-    @Override
-    void field(RecordField field, Object value) {
-      String outer = where;
-      where = field.name();
-      super.field(field, value);
-      where = outer;
-    }
-
-    @Override
-    void collection(Collection<?> elements, Container declared, ValueCodec element) {
-      note(elements);
-      super.collection(elements, declared, element);
-    }
-
-    @Override
-    void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
-      note(map);
-      super.map(map, declared, key, value);
-    }
-
-    private void note(Object container) {
-      Object real = kryo.wrappers.unwrap(container);
-      AccessOrders orders = kryo.codecs.accessOrders;
-      Optional<Container> row = Container.of(real, orders);
-      found.add(new Found(where, real.getClass(), row));
-      if (isOfCopy && row.equals(Optional.of(Container.MAP))) { // before it grows
-        orders.remember(real, false);
-      }
-    }
-
-    @Override
-    boolean sorts(Object container) {
-      return kryo.wrappers.hasRandomOrder(container);
-    }
+  private Found found(Encoder out, Object container) {
+    Object real = out.kryo.wrappers.unwrap(container);
+    return new Found(out.where, real.getClass(), Container.of(real, codecs.accessOrders));
   }
 }

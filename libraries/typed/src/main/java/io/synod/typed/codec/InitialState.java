@@ -81,16 +81,14 @@ public final class InitialState {
 
   /** {@code layout} is the text of that of this release. */
   public byte[] describe(String layout) {
-    return codecs.use(codec -> {
-      Encoder out = new Encoder(codec.forState());
-      out.writeByte(FORMAT);
-      out.text(layout);
-      for (Field field : fields) {
-        out.block(field.hash);
-        out.block(field.entries);
-      }
-      return out.toBytes();
-    });
+    Encoder out = new Encoder(null); // blocks need no Kryo
+    out.writeByte(FORMAT);
+    out.text(layout);
+    for (Field field : fields) {
+      out.block(field.hash);
+      out.block(field.entries);
+    }
+    return out.toBytes();
   }
 
   /**
@@ -103,7 +101,7 @@ public final class InitialState {
    */
   public UnaryOperator<Object> accept(
       byte[] ofCluster, Predicate<String> fits, BiConsumer<Integer, Map<?, ?>> fill) {
-    Decoder in = new Decoder(null, ofCluster); // blocks need no Kryo
+    Decoder in = new Decoder(null, ofCluster);
     byte format = in.readByte();
     if (format != FORMAT) {
       throw new IllegalStateException(

@@ -1,6 +1,7 @@
 package io.synod.typed.codec;
 
 import io.synod.typed.codec.Container.Access;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** What snapshots rely on, although the JDK does not promise it, each with a probe. */
 enum JdkAssumption {
-  CLASS_NAMES("the classes of read-only collections have the names of JDK 17"),
+  CLASS_NAMES("the private classes of collections have the names of JDK 17"),
   WRAPPERS("the serialized form of a wrapper of Collections shows what it wraps"),
   EMPTY_ENUM_MAP("the serialized form of an empty EnumMap names its enum"),
   LOAD_FACTOR("the serialized form of a HashMap or HashSet has its load factor and capacity"),
@@ -77,7 +78,9 @@ enum JdkAssumption {
     List<Integer> some = List.of(5, 3, 9, 1, 7);
     return switch (this) {
       case CLASS_NAMES -> Stream.of(some, List.of(1), some.subList(0, 3), Set.of(1), Map.of(1, 1),
-          Set.copyOf(some), Map.of(1, 1, 2, 2)).noneMatch(this::concerns);
+          Set.copyOf(some), Map.of(1, 1, 2, 2), Arrays.asList(1), EnumSet.noneOf(Access.class),
+          Collections.emptyList(), Collections.singleton(1), Collections.nCopies(2, 1))
+          .noneMatch(this::concerns);
       case WRAPPERS -> opens(new TreeSet<>(some), Container.SORTED_SET, serial)
           && opens(Set.copyOf(some), Container.SET_OF, serial)
           && opens(EnumSet.noneOf(Access.class), Container.ENUM_SET, serial);

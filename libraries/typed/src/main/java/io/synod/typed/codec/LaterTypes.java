@@ -128,7 +128,7 @@ final class LaterTypes {
         || schema.extensions().values().stream().map(Class::getSimpleName).anyMatch(name::equals)) {
       return reading(Decoder::object);
     }
-    return Stream.concat(JdkValues.NUMBERED.values().stream(), JdkValues.UNNUMBERED.values().stream())
+    return Stream.of(JdkValues.NUMBERED, JdkValues.UNNUMBERED).flatMap(all -> all.values().stream())
         .filter(codec -> codec.name().equals(name)).findFirst().orElseGet(() -> reading(in -> {
           throw new KryoException("it has a field of the type " + name + ": upgrade Synod here");
         }));

@@ -76,11 +76,6 @@ final class Postponed extends AbstractList<Object> {
     return length / codecs.size();
   }
 
-  /** A list or map with these values, which is quick only to iterate. */
-  Object view() {
-    return codecs.size() == 1 ? this : new Pairs(this);
-  }
-
   @SuppressWarnings("unchecked") // it is a new one of the kind that had these values
   void addTo(Object container) {
     if (container instanceof Map<?, ?>) {

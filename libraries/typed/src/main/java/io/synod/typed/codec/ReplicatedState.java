@@ -29,12 +29,10 @@ public record ReplicatedState(
    * the announcement alone says who the replicas are.
    */
   public ReplicatedState announced(Announcement announcement) {
-    SortedMap<String, Integer> all = new TreeMap<>(announced);
-    all.put(announcement.replica(), announcement.version());
-    all.keySet().retainAll(announcement.replicas());
-    ReplicatedState next = new ReplicatedState(number, version, all, state);
+    ReplicatedState next = runs(announcement.replica(), announcement.version());
+    next.announced.keySet().retainAll(announcement.replicas());
     return new ReplicatedState(
-        number, Math.max(version, next.common(announcement.replicas())), all, state);
+        number, Math.max(version, next.common(announcement.replicas())), next.announced, state);
   }
 
   /** A replica runs that version. */

@@ -41,8 +41,6 @@ class SnapshotEncoder extends Encoder {
   int objects;
   long fields;
   private long mutables;
-  /** The field that is being written, also after an exception. */
-  String where = "the state";
   /** Format 4 writes every object only once, also if nothing in it can change. */
   boolean isExact;
   List<JdkAssumption> broken = List.of();
@@ -59,9 +57,7 @@ class SnapshotEncoder extends Encoder {
     /** For an import: see {@link Container#isCopiedAtFirst}. */
     IMPORTED,
     /** For a copy that is compared: only {@link Unordered}. */
-    MARKED,
-    /** For a value of a table, of which each replica only ever reads its own copy. */
-    FIXED
+    MARKED
   }
 
   record Written(int number, boolean canChange, String where) {}
@@ -71,6 +67,7 @@ class SnapshotEncoder extends Encoder {
   SnapshotEncoder(AppKryo kryo, int active, AllowedValues allowed) {
     super(kryo, allowed);
     this.active = active;
+    where = "the state";
   }
 
   /** Has no effect unless all values are allowed. */
@@ -83,13 +80,9 @@ class SnapshotEncoder extends Encoder {
     return orders == Orders.IMPORTED;
   }
 
-  @Override
-  boolean sorts(Object container) {
-    return orders == Orders.FIXED && kryo.wrappers.hasRandomOrder(container);
-  }
-
   /** Writes a whole state. */
   final void state(ReplicatedState state) {
+    namesClasses = true;
     try {
       object(state);
     } catch (KryoException e) {
@@ -170,11 +163,8 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   void field(RecordField field, Object value) {
-    String outer = where;
-    where = field.name();
     fields++;
     super.field(field, value);
-    where = outer;
   }
 
   /** Even an empty collection has a kind, and can be shared. */
@@ -286,10 +276,5 @@ class SnapshotEncoder extends Encoder {
         writeByte(isExact ? bits : HashTables.allocated(bits));
       });
     }
-  }
-
-  @Override
-  IllegalArgumentException refusal(String what) {
-    return new IllegalArgumentException("a collection in " + where + " " + what);
   }
 }

@@ -1,7 +1,6 @@
 package io.synod.typed.codec;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,8 +22,6 @@ import java.util.stream.Stream;
 final class StandIns {
   private static final List<Class<?>> INTERFACES = List.of(Collection.class, List.class,
       Queue.class, Deque.class, Set.class, NavigableSet.class, Map.class, NavigableMap.class);
-  private static final Set<String> FOR_ENCODERS =
-      Set.of("size", "isEmpty", "iterator", "forEach", "entrySet");
 
   /** Marks one whose collection {@linkplain Container#hasChosenOrder has a chosen order}. */
   interface Ordered {}
@@ -43,23 +40,20 @@ final class StandIns {
         Stream.concat(INTERFACES.stream().filter(type -> type.isInstance(empty)), mark)
             .toArray(Class<?>[]::new),
         (proxy, method, arguments) -> {
-          if (phase == Phase.OPEN && method.getName().equals("comparator")) {
-            return method.invoke(empty);
-          } else if (phase == Phase.OPEN && FOR_ENCODERS.contains(method.getName())) {
-            unread.remove(content);
-            return invoke(method, content.view(), arguments);
-          }
-          phase = Phase.TOUCHED;
-          throw new UnsupportedOperationException();
+          unread.remove(content);
+          return switch (phase == Phase.OPEN ? method.getName() : "") { // what encoders call
+            case "comparator" -> method.invoke(empty);
+            case "size" -> content.count();
+            case "isEmpty" -> content.isEmpty();
+            case "iterator" -> content.iterator();
+            case "entrySet" -> new Pairs(content).entrySet();
+            case "forEach" -> InvocationHandler.invokeDefault(proxy, method, arguments);
+            default -> {
+              phase = Phase.TOUCHED;
+              throw new UnsupportedOperationException();
+            }
+          };
         });
-  }
-
-  private static Object invoke(Method method, Object target, Object[] arguments) throws Throwable {
-    try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException e) {
-      throw e.getCause();
-    }
   }
 
   /** From now on an encoder can go through their content, unless one has been touched. */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * The entries of a table in the heap, as {@link TableCodec} stores them. A snapshot copies these bytes,
- * which never change. The first byte of each key is the position of its table.
+ * The entries of a table in the heap, as {@link TableCodec} stores them. A snapshot copies these
+ * bytes, which never change. The first byte of each key is the position of its table.
  */
 public final class StoredEntries {
   /** The node of a tree, and the heads of two arrays. */

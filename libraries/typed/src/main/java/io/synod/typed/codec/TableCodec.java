@@ -77,7 +77,8 @@ public final class TableCodec {
       try {
         SnapshotEncoder out = new SnapshotEncoder(codec.forState(), 1, allowed);
         out.where = name;
-        write(out.with(SnapshotEncoder.Orders.FIXED), AS_IN_SNAPSHOT, value);
+        out.sortsRandomOrders = allowed == AllowedValues.FULL; // each replica reads its own copy
+        write(out, AS_IN_SNAPSHOT, value);
         out.changes().forEach(codecs::warnOnce);
         return out;
       } catch (IllegalArgumentException e) {

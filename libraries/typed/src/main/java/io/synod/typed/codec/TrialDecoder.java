@@ -76,7 +76,8 @@ class TrialDecoder extends SnapshotDecoder {
 
   /** The two values are equal. A constructor may also copy what is inside of a collection. */
   private void findCopies(RecordField field, Object given, Object held) {
-    if (given == held || held == null || kryo.wrappers.unwrap(given) == kryo.wrappers.unwrap(held)) {
+    if (given == held || held == null
+        || kryo.wrappers.unwrap(given) == kryo.wrappers.unwrap(held)) {
       return;
     }
     Object real = kryo.wrappers.unwrap(given);

@@ -82,43 +82,30 @@ final class ValueEncoder extends SnapshotEncoder {
 
   @Override
   void shareable(Object value, ValueCodec codec) {
-    int tag = tag(value);
-    if (tag != ExactEncoder.EARLIER_VALUE) {
+    record(value, () -> {
       if (value instanceof byte[] encoded) { // a value that could have changed meanwhile
         writeBytes(encoded);
       } else {
         codec.writer().accept(this, value);
       }
-      ended(value, tag);
-    }
+    });
   }
 
+  /** Writes any immutable value: a tag, and then its content or the count of an earlier one. */
   @Override
-  void record(Object record, Runnable fields) {
-    int tag = tag(record);
-    if (tag != ExactEncoder.EARLIER_VALUE) {
-      fields.run();
-      ended(record, tag);
-    }
-  }
-
-  /** Writes the tag, and the count of an earlier value. */
-  private int tag(Object value) {
+  void record(Object value, Runnable content) {
     if (!shared.mayBeShared(value)) {
       writeByte(ExactEncoder.VALUE);
-      return ExactEncoder.VALUE;
+      content.run();
+      return;
     }
     Integer earlier = counts.mapFor(value).get(value);
-    int tag = earlier == null ? ExactEncoder.KEPT_VALUE : ExactEncoder.EARLIER_VALUE;
-    writeByte(tag);
     if (earlier != null) {
+      writeByte(ExactEncoder.EARLIER_VALUE);
       writeVarInt(earlier, true);
-    }
-    return tag;
-  }
-
-  private void ended(Object value, int tag) {
-    if (tag == ExactEncoder.KEPT_VALUE) {
+    } else {
+      writeByte(ExactEncoder.KEPT_VALUE);
+      content.run();
       counts.mapFor(value).put(value, kept.size());
       kept.add(value);
     }

@@ -77,7 +77,8 @@ class DraftTest {
     });
 
     assertThat(draft.outline().size()).isLessThan(100);
-    assertThat(Replica.codecsOf(TYPES).<Boolean>use(codec -> OutlineDecoder.passesWithStandIns(codec, draft))).isTrue();
+    assertThat(Replica.codecsOf(TYPES).<Boolean>use(
+        codec -> OutlineDecoder.passesWithStandIns(codec, draft))).isTrue();
     assertThat(finished(capture(state, FormatHistory.EARLIER)))
         .isEqualTo(writer.encode(state, Optional.empty()));
   }

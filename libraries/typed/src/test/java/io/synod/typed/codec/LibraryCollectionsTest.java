@@ -19,6 +19,7 @@ import io.synod.api.format.Feature;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Replica;
+import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import java.io.IOException;
 import java.time.DayOfWeek;
@@ -129,19 +130,31 @@ class LibraryCollectionsTest {
     return List.copyOf(thing instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>) thing);
   }
 
-  static Stream<Arguments> refused() {
+  static Stream<Arguments> unstorableOrders() {
     return Stream.of(arguments(ImmutableSortedSet.of(1), "NaturalOrdering", "a new TreeSet"),
         arguments(ImmutableSortedMap.of(1, 2), "NaturalOrdering", "TreeMap"),
         arguments(new TreeSet<>(Ordering.natural().reverse()), "NaturalOrdering", "reverseOrder"),
         arguments(new TreeSet<>(Ordering.usingToString()), "UsingToStringOrdering", "an enum"),
-        arguments(new TreeSet<>(Comparator.comparing(String::length)), "a lambda", "an enum"),
-        arguments(HashBiMap.create(), "HashBiMap", "copy it"));
+        arguments(new TreeSet<>(Comparator.comparing(String::length)), "a lambda", "an enum"));
+  }
+
+  static Stream<Arguments> refused() {
+    return Stream.concat(
+        unstorableOrders(), Stream.of(arguments(HashBiMap.create(), "HashBiMap", "copy it")));
   }
 
   @ParameterizedTest
   @MethodSource("refused")
   void aRefusalNamesTheCauseAndTheRemedy(Object thing, String cause, String remedy) {
     assertThatThrownBy(holding(thing)::snapshot)
+        .hasMessageContainingAll("Shelf.things", cause, remedy);
+  }
+
+  /** An import begins with such a state, too. */
+  @ParameterizedTest
+  @MethodSource("unstorableOrders")
+  void theInitialStateGetsTheSameRefusal(Object thing, String cause, String remedy) {
+    assertThatThrownBy(() -> new TypedStateMachine<>(TYPES, new Shelf(List.of(thing))))
         .hasMessageContainingAll("Shelf.things", cause, remedy);
   }
 

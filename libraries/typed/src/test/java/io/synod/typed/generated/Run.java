@@ -41,7 +41,7 @@ final class Run {
 
   /** A cluster applies its first commands at one level, and the others at the next. */
   record Levels(int first, int last) {
-    /** These have the lineages earlier (up to level 5), exact (6 and 7), and upgraded. */
+    /** These have the format histories earlier (up to level 5), exact (6 and 7), and upgraded. */
     static List<Levels> all() {
       return Stream.concat(IntStream.rangeClosed(1, 7).mapToObj(level -> new Levels(level, level)),
           Stream.of(new Levels(4, 7), new Levels(5, 6))).toList();
