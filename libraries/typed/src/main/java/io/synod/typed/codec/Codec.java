@@ -308,7 +308,7 @@ public final class Codec {
     try {
       decoder.setPosition(VERSION_BYTES);
       Object value = decoder.object();
-      if (decoder.isAtEnd() && decoder.version() <= version && decoder.enumVersion() <= active) {
+      if (decoder.isAtEnd() && decoder.fits(version, active)) {
         return family.cast(value);
       }
     } catch (RuntimeException e) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads what {@link Encoder} wrote. Allocates at most a small multiple of the input's size. */
@@ -129,11 +130,20 @@ class Decoder extends Input {
   }
 
   /** An equal part of a recent value, or else this one. */
-  @SuppressWarnings("unchecked") // equal parts have one type
   final <T> T part(T part) {
-    parts = parts == null ? new Object[PARTS] : parts;
-    int place = Math.floorMod(part.hashCode(), PARTS);
-    return (T) (part.equals(parts[place]) ? parts[place] : (parts[place] = part));
+    return part(part, same -> same);
+  }
+
+  /** The part that a recent value has got for an equal key, or else a new one. */
+  @SuppressWarnings("unchecked") // each type of key has one type of part
+  final <K, T> T part(K key, Function<K, T> maker) {
+    parts = parts == null ? new Object[2 * PARTS] : parts;
+    int place = 2 * Math.floorMod(key.hashCode(), PARTS);
+    if (!key.equals(parts[place])) {
+      parts[place + 1] = maker.apply(key);
+      parts[place] = key;
+    }
+    return (T) parts[place + 1];
   }
 
   byte[] array() {
@@ -271,11 +281,8 @@ class Decoder extends Input {
     enumVersion = Math.max(enumVersion, allowed == AllowedValues.REQUEST ? since : 1);
   }
 
-  final int enumVersion() {
-    return enumVersion;
-  }
-
-  int version() {
-    return version;
+  /** Whether what was read fits the version that the bytes claim, and the active one. */
+  final boolean fits(int claimed, int active) {
+    return version <= claimed && enumVersion <= active;
   }
 }

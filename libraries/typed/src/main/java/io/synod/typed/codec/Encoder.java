@@ -192,13 +192,9 @@ class Encoder extends Output {
   void field(RecordField field, Object value) {
     uses(field.since());
     String outer = where;
-    if (outer == null) { // with G1, each store costs a fence
-      field.codec().write(this, value);
-    } else {
-      where = field.name();
-      field.codec().write(this, value);
-      where = outer;
-    }
+    where = outer == null ? null : field.name();
+    field.codec().write(this, value);
+    where = outer;
   }
 
   /** Whether a field at the end of a record is left out if it has this value. */

@@ -32,6 +32,8 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The codecs of the JDK's value types. They have no state, so all threads may use them. Kryo's
@@ -45,6 +47,8 @@ final class JdkValues {
 
   /** Decimal numbers with more digits would make a later addition slow. */
   private static final int MAX_SCALE = 1000;
+  /** The scheme and the authority of a URI, if its path can be parsed without them. */
+  private static final Pattern SITE = Pattern.compile("[a-z]+://[^/?#]+(?=/[^/])");
 
   private final Map<Class<?>, ValueCodec> codecs = new LinkedHashMap<>();
 
@@ -82,12 +86,17 @@ final class JdkValues {
     byKryo(YearMonth.class, new TimeSerializers.YearMonthSerializer());
     byKryo(MonthDay.class, new TimeSerializers.MonthDaySerializer());
     byKryo(Period.class, new TimeSerializers.PeriodSerializer());
-    byText(ZoneId.class, ZoneId::getId, ZoneId::of);
+    byText(ZoneId.class, ZoneId::getId, (in, id) -> ZoneId.of(id));
     // Kryo leaves out the offset, which tells the two hours at the end of summer time apart.
-    byText(ZonedDateTime.class, ZonedDateTime::toString, ZonedDateTime::parse);
-    byText(URI.class, URI::toString, URI::create);
-    byText(Locale.class, JdkValues::tagOf, Locale::forLanguageTag);
-    byText(Currency.class, Currency::getCurrencyCode, Currency::getInstance);
+    byText(ZonedDateTime.class, ZonedDateTime::toString, (in, text) -> {
+      int zone = text.indexOf('['); // a restore parses each zone once
+      return in.getInputStream() == null || zone < 0 ? ZonedDateTime.parse(text)
+          : OffsetDateTime.parse(text.substring(0, zone)).atZoneSameInstant(
+              in.part(text.substring(zone + 1, text.length() - 1), ZoneId::of));
+    });
+    byText(URI.class, URI::toString, JdkValues::parseUri);
+    byText(Locale.class, JdkValues::tagOf, (in, tag) -> Locale.forLanguageTag(tag));
+    byText(Currency.class, Currency::getCurrencyCode, (in, code) -> Currency.getInstance(code));
     add(BigInteger.class, BigInteger.ZERO, (out, number) -> out.block(number.toByteArray()), in -> {
       BigInteger number = new BigInteger(in.block()); // valueOf has constants for small ones
       return number.bitLength() < Byte.SIZE ? BigInteger.valueOf(number.longValue()) : number;
@@ -108,10 +117,9 @@ final class JdkValues {
     sharing(OffsetTime.class, (in, at) -> OffsetTime.of(in.part(at.toLocalTime()), at.getOffset()));
     sharing(OffsetDateTime.class,
         (in, at) -> OffsetDateTime.of(shared(in, at.toLocalDateTime()), at.getOffset()));
-    sharing(ZoneId.class, Decoder::part);
+    sharing(ZoneId.class, (in, zone) -> in.part(zone.getId(), id -> zone));
     sharing(ZonedDateTime.class, (in, at) -> ZonedDateTime.ofLocal(
-        shared(in, at.toLocalDateTime()), in.part(at.getZone()), at.getOffset()));
-    sharing(URI.class, JdkValues::shared);
+        shared(in, at.toLocalDateTime()), at.getZone(), at.getOffset()));
     return Collections.unmodifiableMap(codecs);
   }
 
@@ -148,11 +156,12 @@ final class JdkValues {
   }
 
   /** Another JDK may lack a zone or a currency, so a failure may be that of one replica only. */
-  private <T> void byText(Class<T> type, Function<T, String> text, Function<String, T> parser) {
+  private <T> void byText(
+      Class<T> type, Function<T, String> text, BiFunction<Decoder, String, T> parser) {
     add(type, null, (out, value) -> out.text(text.apply(value)), in -> {
       String written = in.text();
       try {
-        T value = parser.apply(written);
+        T value = parser.apply(in, written);
         Objects.requireNonNull(text.apply(value)); // a state must be able to store it
         return value;
       } catch (RuntimeException e) {
@@ -177,12 +186,14 @@ final class JdkValues {
     return LocalDateTime.of(in.part(at.toLocalDate()), in.part(at.toLocalTime()));
   }
 
-  /** {@code equals} ignores the case of a host, and {@code resolve} may change a path. */
-  private static URI shared(Decoder in, URI uri) {
-    URI root = in.part(uri.resolve("/"));
-    URI again = root.resolve(root.relativize(uri));
-    return again.toString().equals(uri.toString())
-        && Objects.equals(again.getRawAuthority(), uri.getRawAuthority()) ? again : uri;
+  /** Shares the scheme and the host in a snapshot. {@code resolve} may respell a port. */
+  private static URI parseUri(Decoder in, String text) {
+    Matcher site = SITE.matcher(text);
+    if (in.getInputStream() == null || !site.lookingAt()) {
+      return URI.create(text);
+    }
+    URI uri = in.part(site.group(), URI::create).resolve(text.substring(site.end()));
+    return uri.toString().equals(text) ? uri : URI.create(text);
   }
 
   private static String tagOf(Locale locale) {

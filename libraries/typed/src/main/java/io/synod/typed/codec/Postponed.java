@@ -87,10 +87,8 @@ final class Postponed extends AbstractList<Object> {
 
   /** Passes each value with its codec, in order. */
   void forEachValue(BiConsumer<Object, ValueCodec> receiver) {
-    for (int next = 0; next < length; ) {
-      for (int i = 0; i < codecs.size(); i++, next++) {
-        receiver.accept(get(next), codecs.get(i));
-      }
+    for (int i = 0; i < length; i++) {
+      receiver.accept(get(i), codecs.get(i % codecs.size()));
     }
   }
 

@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
  * the end that are empty, so that older releases can read a record which does not use them.
  */
 final class RecordSerializer extends Serializer<Object> {
+  /** Writes and reads a record without the number of its class. */
+  final ValueCodec codec;
+  final boolean hasComposedField;
   private final Constructor<?> constructor;
   private final int since;
   private final List<RecordField> fields = new ArrayList<>();
@@ -52,6 +55,9 @@ final class RecordSerializer extends Serializer<Object> {
     }
     this.declared = type.isAnnotationPresent(Extension.class) ? -1 : fields.size() - extensions;
     this.since = codecs.since(type);
+    this.hasComposedField = fields.stream().anyMatch(field -> field.codec().isComposed());
+    this.codec = new ValueCodec(type.getSimpleName(),
+        (out, record) -> write(null, out, record), in -> read(null, in, type), null);
     try {
       this.constructor = type.getDeclaredConstructor(types);
     } catch (NoSuchMethodException e) {

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,10 +88,9 @@ final class SharedValues {
 
   /** A record that seems to be known may only have the hash of another, and contain shared ones. */
   private void visitParts(Object record, boolean isFirst, int depth) {
-    List<RecordField> fields = codec.fieldsOf(record.getClass());
-    if (isFirst || sightings instanceof Hashed
-        && fields.stream().anyMatch(field -> field.codec().isComposed()) && revisited.add(record)) {
-      for (RecordField field : fields) {
+    RecordSerializer type = codec.serializerOf(record.getClass());
+    if (isFirst || sightings instanceof Hashed && type.hasComposedField && revisited.add(record)) {
+      for (RecordField field : type.fields()) {
         if (field.codec().isComposed()
             || isFirst && !field.accessor().getReturnType().isPrimitive()) {
           visit(field.stored(record), depth + 1);

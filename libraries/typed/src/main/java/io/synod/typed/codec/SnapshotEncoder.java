@@ -113,15 +113,12 @@ class SnapshotEncoder extends Encoder {
     changes.add(new Change(where, what));
   }
 
-  private void found(String what) {
-    beyondContent = Optional.of(where + " " + what);
-  }
-
   final void tagged(Object value, int tag, boolean mutable, Runnable content) {
     Written before = writtenClasses.contains(value.getClass()) ? written.get(value) : null;
     if (before != null) {
       if (beyondContent.isEmpty()) {
-        found("shares a " + value.getClass().getSimpleName() + " with " + before.where());
+        beyondContent = Optional.of(
+            where + " shares a " + value.getClass().getSimpleName() + " with " + before.where());
       }
       reference(before.number(), before.canChange());
       mutables += before.canChange() ? 1 : 0;
@@ -142,7 +139,7 @@ class SnapshotEncoder extends Encoder {
   @Override
   void text(String text) {
     if (wholeText(text) && beyondContent.isEmpty()) {
-      found("has a string with half of a surrogate pair");
+      beyondContent = Optional.of(where + " has a string with half of a surrogate pair");
     }
   }
 
@@ -158,13 +155,8 @@ class SnapshotEncoder extends Encoder {
 
   @Override
   Object valueOf(RecordField field, Object record) {
-    return allowed() == AllowedValues.FULL ? field.stored(record) : field.held(record);
-  }
-
-  @Override
-  void field(RecordField field, Object value) {
     fields++;
-    super.field(field, value);
+    return allowed() == AllowedValues.FULL ? field.stored(record) : field.held(record);
   }
 
   /** Even an empty collection has a kind, and can be shared. */
@@ -252,7 +244,8 @@ class SnapshotEncoder extends Encoder {
             + " from a snapshot until the upgrade is finalized: use one of these");
       }
       if (!own.behavesLike(declared) && beyondContent.isEmpty()) {
-        found("has a " + own.behaviour() + " in the place of a " + declared.behaviour());
+        beyondContent = Optional.of(
+            where + " has a " + own.behaviour() + " in the place of a " + declared.behaviour());
       }
       return own.nearest();
     } else if (own == Container.OF_LIBRARY && value.getClass().getName().endsWith("Builder")) {

@@ -1,7 +1,6 @@
 package io.synod.typed.codec;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
-import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,29 +45,22 @@ final class ValueEncoder extends SnapshotEncoder {
       out.writeVarInt(bytes.length, true);
       out.writeBytes(bytes);
     } else {
-      value(content, gap.codec());
+      value(content, gap.codec() != null ? gap.codec() // a record's class is written already
+          : ((RecordSerializer) kryo.getSerializer(content.getClass())).codec);
     }
     pass();
   }
 
-  /** {@code codec} is null for a record whose class is written already. */
-  @SuppressWarnings("unchecked") // it is the serializer of that class
   private void value(Object value, ValueCodec codec) {
-    Serializer<Object> serializer = codec == null ? kryo.getSerializer(value.getClass()) : null;
     int start = position();
     try {
-      if (codec == null) {
-        serializer.write(kryo, this, value);
-      } else {
-        codec.write(this, value);
-      }
+      codec.write(this, value);
     } catch (KryoException e) {
       throw tooDeep(e);
     }
     if (!(value instanceof String) && !ValueCodec.isBox(value.getClass())) {
       trial.setBuffer(getBuffer(), start, position() - start);
-      Object unused =
-          codec == null ? serializer.read(kryo, trial, value.getClass()) : codec.read(trial);
+      codec.read(trial);
     }
     if (position() >= Postponed.PIECE_BYTES) {
       pass();

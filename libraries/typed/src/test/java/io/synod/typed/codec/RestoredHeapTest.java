@@ -203,6 +203,7 @@ class RestoredHeapTest {
     List<URI> all = Stream.of("http://a/x", "HTTP://A/x", "http://a:/x", "http://a/y", "http://a",
         "http://a/", "http://a//x", "http://a/../x/./y", "http://a/x:y", "http://a?q",
         "http://a/?q", "http://a/#f", "http://u@a:1/%7e?%7E#%41", "http://a_b/x", "http://[::1]/x",
+        "http://a//", "http://a?x/[y]", "http://a:080/x", "http://a/x?y/[z]",
         "file:///x", "file:/x", "//a/x", "/x", "x", "", "#f", "urn:a:b").map(URI::create).toList();
 
     assertThat(restored(EXACT, all)).map(uri -> partsOf((URI) uri))
