@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 /** The examples of docs/values.md. */
 class ExamplesOfValuesTest {
   private final Replica<Bank> replica = new Replica<>(
-      Types.of(1, Bank.class).add(2, Account.class).add(3, Open.class).add(4, Team.class)
+      Types.of(1, Bank.class).add(2, BankAccount.class).add(3, Open.class).add(4, Team.class)
           .add(5, Names.class), new Bank(Map.of(), Map.of())).inFormat(Feature.HIGHEST_LEVEL);
 
-  record Account(List<Long> bookings) {}
+  record BankAccount(List<Long> bookings) {}
 
-  record Bank(Map<String, Account> byNumber, Map<String, Account> byMail) {}
+  record Bank(Map<String, BankAccount> byNumber, Map<String, BankAccount> byMail) {}
 
   record Open(String number, String mail) implements Command<Bank, Void> {
     @Override
     public Void apply(Bank bank, Context context) {
-      var account = new Account(new ArrayList<>());
+      var account = new BankAccount(new ArrayList<>());
       bank.byNumber().put(number, account);
       bank.byMail().put(mail, account);               // a booking in one map shows in the other
       return null;

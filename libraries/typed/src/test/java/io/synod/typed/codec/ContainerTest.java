@@ -101,7 +101,7 @@ class ContainerTest {
       of("`singleton`", all -> Collections.singleton("a1")),
       of("`singletonMap`", all -> Collections.singletonMap("a1", null)),
       of("`nCopies`", all -> Collections.nCopies(all.size(), "a1")),
-      of("those of Guava and Kotlin", ContainerTest::ofKotlin),
+      of("the plain lists, sets and maps of Guava and Kotlin", ContainerTest::ofKotlin),
       of("", all -> ReadOnly.ofLibrary(new LinkedHashSet<>(all))),
       of("", all -> ReadOnly.ofLibrary(map(new LinkedHashMap<>(), all))),
 
@@ -197,7 +197,8 @@ class ContainerTest {
   private static Container rowOf(Sample sample) {
     Object drawn = sample.draw(new Random(0), 3);
     return Replica.codecsOf(TYPES).use(codec -> new ExactEncoder(codec.forState(), 1).stored(
-        Container.of(drawn, codec.forState().codecs.accessOrders).orElseThrow(), drawn, Container.LIST));
+        Container.of(drawn, codec.forState().codecs.accessOrders).orElseThrow(), drawn,
+        Container.LIST));
   }
 
   @Test
