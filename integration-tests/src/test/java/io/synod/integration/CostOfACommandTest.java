@@ -1,6 +1,7 @@
 package io.synod.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -103,9 +104,9 @@ class CostOfACommandTest {
   }
 
   /**
-   * Each of the three loops; the payload itself is copied once or twice. The log in memory also
-   * grows while a snapshot waits for the disk. That is no cost of each command, so the least of
-   * several measurements counts.
+   * Each of the three loops; the payload itself is copied once or twice. Each window begins after a
+   * snapshot and ends before the next one is due, because the log in memory grows while a snapshot
+   * waits for the disk.
    */
   @Test
   void theLoopAllocatesLittleExceptTheCommand() {
@@ -115,9 +116,19 @@ class CostOfACommandTest {
         .map(thread -> thread.getThreadId()).toList();
     assertThat(loops).hasSize(3);
     LongSupplier allocated = () -> loops.stream().mapToLong(threads::getThreadAllocatedBytes).sum();
-    double bytes = DoubleStream.generate(() -> perCommand(20, TOGETHER, allocated)).limit(10)
-        .min().orElseThrow();
-    assertThat(bytes).as("bytes a command, of %s", PAYLOAD).isLessThan(3 * PAYLOAD + 3 * 700);
+    List<Double> windows = Stream.generate(() -> {
+      snapshotEverywhere();
+      return perCommand(20, TOGETHER, allocated);
+    }).limit(10).toList();
+    assertThat(windows).as("bytes a command, of %s", PAYLOAD)
+        .allSatisfy(bytes -> assertThat(bytes).isLessThan(3 * PAYLOAD + 3 * 700));
+  }
+
+  private static void snapshotEverywhere() {
+    for (Node node : IntStream.range(0, 3).mapToObj(cluster::node).toList()) {
+      await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).ignoreExceptions()
+          .until(() -> node.snapshot().toCompletableFuture().get() != null);
+    }
   }
 
   /** A force writes its first and last block as a whole. */
@@ -138,6 +149,13 @@ class CostOfACommandTest {
     submit(500, 1);
     assertThat(perCommand(500, 1, () -> switches("synod-(n|journal)")))
         .as("thread switches a command").isLessThan(30);
+  }
+
+  @Test
+  void aCallerThatBlocksNeedsNoThreadForCallbacks() {
+    assumeTrue(Files.exists(Path.of("/proc/self/task")), "only Linux counts switches");
+    assertThat(perCommand(500, 1, () -> switches("synod-n[1-3]-call")))
+        .as("thread switches a command").isLessThan(0.5);
   }
 
   @Test

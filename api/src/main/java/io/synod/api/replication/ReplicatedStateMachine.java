@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Sessions, exactly-once commands and reads over total order broadcast. Any node accepts any call.
- * Loop thread only; callbacks run on the loop.
+ * Loop thread only; callbacks run on the loop, or on another thread while the loop waits.
  */
 public interface ReplicatedStateMachine {
   /**

@@ -27,6 +27,8 @@ public final class CallbackExecutor implements AutoCloseable {
   private final Optional<UsersExecutor> users;
   private final Watchdog watchdog;
   private final AtomicInteger blocked = new AtomicInteger();
+  /** The batches whose last callback has not returned. */
+  private final AtomicInteger unfinished = new AtomicInteger();
   /** Its own thread and its queue; null before the first use. Guarded by this. */
   private ThreadPoolExecutor own;
   private boolean closed;
@@ -64,6 +66,11 @@ public final class CallbackExecutor implements AutoCloseable {
     return users.isEmpty();
   }
 
+  /** Whether all callbacks that were passed in have returned. */
+  public boolean isIdle() {
+    return unfinished.get() == 0;
+  }
+
   /** The watchdog of the callbacks. The caller can add other work to it. */
   public Watchdog watchdog() {
     return watchdog;
@@ -74,6 +81,7 @@ public final class CallbackExecutor implements AutoCloseable {
    * does.
    */
   public void run(Batch batch) {
+    unfinished.incrementAndGet();
     execute(new Run(batch, 0));
   }
 
@@ -191,6 +199,9 @@ public final class CallbackExecutor implements AutoCloseable {
           break;
         }
         index++;
+      }
+      if (index == batch.size()) {
+        unfinished.decrementAndGet();
       }
       watchdog.remove(this);
     }

@@ -14,6 +14,7 @@ public final class DeferredWakeUp {
 
   private final Runnable wake;
   private final AtomicInteger batches = new AtomicInteger();
+  private final AtomicInteger wakings = new AtomicInteger();
   /** The thread whose requests do not wake the loop; usually null. */
   private volatile Thread deferring;
 
@@ -52,6 +53,17 @@ public final class DeferredWakeUp {
     };
   }
 
+  /** Called on the loop before blocked threads are woken. Run the result when all are awake. */
+  public Runnable whileWaking() {
+    batches.incrementAndGet();
+    wakings.incrementAndGet();
+    return () -> {
+      wakings.decrementAndGet();
+      batches.decrementAndGet();
+      wake.run();
+    };
+  }
+
   /** Whether a request of the calling thread need not wake the loop. */
   public boolean isDeferred() {
     return Thread.currentThread().equals(deferring);
@@ -62,7 +74,7 @@ public final class DeferredWakeUp {
    * just like callbacks, and need not wake the loop either.
    */
   public boolean isAnswering() {
-    return deferring != null;
+    return deferring != null || wakings.get() > 0;
   }
 
   /** How long the loop may sleep, if it has nothing to do for {@code nanos}. */

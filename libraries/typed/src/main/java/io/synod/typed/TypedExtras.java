@@ -1,11 +1,22 @@
 package io.synod.typed;
 
 import io.synod.api.replication.Importable;
+import io.synod.api.replication.Preadmission;
 import io.synod.api.replication.StateMachine;
 import java.io.IOException;
 
 /** {@code heapBytes} is as of the last snapshot that was written or restored. */
-record TypedExtras(long heapBytes, Importable machine) implements StateMachine.Extras, Importable {
+record TypedExtras(long heapBytes, Importable machine, Types<?> types)
+    implements StateMachine.Extras, Importable, Preadmission {
+  /** Only the state tells which rule a {@link Corrected} command gets. */
+  @Override
+  public boolean admitsUnchanged(byte[] command) {
+    try {
+      return TypedStateMachine.isOrdinary(types.decode(Object.class, command, types.version()));
+    } catch (RuntimeException | Error e) { // from code of the user; admit() will meet it again
+      return false;
+    }
+  }
   @Override
   public void prepareImport(int level) throws IOException {
     machine.prepareImport(level);

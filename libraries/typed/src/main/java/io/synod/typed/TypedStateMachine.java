@@ -186,7 +186,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     agreement.ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
     Object decoded = decode(command, context.logFormat());
-    if (IS_ORDINARY.get(decoded.getClass())) {
+    if (isOrdinary(decoded)) {
       return applyOrdinary(command(decoded), context);
     } else if (decoded instanceof Announcement announcement) {
       announce(announcement, context.logFormat());
@@ -210,6 +210,10 @@ public final class TypedStateMachine<S> implements StateMachine {
       }
       throw e;
     }
+  }
+
+  static boolean isOrdinary(Object decoded) {
+    return IS_ORDINARY.get(decoded.getClass());
   }
 
   private byte[] applyOrdinary(Command<S, ?> command, Context log) {
@@ -486,7 +490,7 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public Extras extras() {
-    return new TypedExtras(heapBytes, this::prepareImport);
+    return new TypedExtras(heapBytes, this::prepareImport, types);
   }
 
   private void keepCopy() {

@@ -187,7 +187,9 @@ final class LogNode implements NodeKind<Node> {
         concerns -> addWarnings(concerns, hidden), inHost, worker,
         storage().durable() ? output().readOn(environment.snapshots()::atStore)
             : JournaledLog.NONE));
-    extras = new MachineExtras(core.replication().calls(), machine.own(), layers.snapshots());
+    // The loop of a host submits commands, too, and must not run code of the user.
+    extras = new MachineExtras(core.replication().calls(), machine.own(), layers.snapshots(),
+        inHost.isEmpty() && hidden.onlyForwardAdmit());
     output().connect(passives, core.peers()::sendsTo, measurements);
     output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
@@ -270,7 +272,8 @@ final class LogNode implements NodeKind<Node> {
     QueueSpace space = environment.commons().budget().requests();
     return new NodeTurn(core, handler, output().effects(), clients, notifier, threads.completions(),
         new NodeTurn.Machine(worker, extras),
-        () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()));
+        () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()),
+        inHost.isEmpty() && threads.callbacks().hasOwnThread());
   }
 
   /** Whether the application listens, or waits for an answer. */

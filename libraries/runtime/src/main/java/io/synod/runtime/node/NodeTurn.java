@@ -11,11 +11,15 @@ import io.synod.runtime.node.monitor.MachineExtras;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.serving.gateway.ClientGateway;
 
-/** The end of a turn: the core, the state machine, disk and network, and then the callers. */
+/**
+ * The end of a turn: the core, the state machine, disk and network, and then the callers.
+ *
+ * @param answersAnywhere false if an executor of the user might run callbacks on the calling thread
+ */
 record NodeTurn(
     NodeCore core, MessageHandler handler, DurabilityRule effects, ClientGateway clients,
-    NodeNotifier notifier, CallerFutures completions, Machine machine, Runnable countWaiting)
-    implements EventLoop.Turn {
+    NodeNotifier notifier, CallerFutures completions, Machine machine, Runnable countWaiting,
+    boolean answersAnywhere) implements EventLoop.Turn {
   /** What a turn asks of the state machine. */
   record Machine(MachineWorker worker, MachineExtras extras) {}
 
@@ -33,7 +37,12 @@ record NodeTurn(
     effects.flush();
     countWaiting.run();
     clients.sendReplies();
+    answer().run();
+  }
+
+  @Override
+  public Runnable answer() {
     notifier.endOfTurn();
-    completions.handOver();
+    return completions.take();
   }
 }

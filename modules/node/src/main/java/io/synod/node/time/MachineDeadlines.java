@@ -98,7 +98,7 @@ final class MachineDeadlines {
           failed = false;
           due = answer;
           answeredAfter = after;
-        }).onFailure(this::failed));
+        }).onFailure(this::failed).awaited(false));
   }
 
   private void failed(Throwable thrown) {

@@ -141,13 +141,13 @@ public final class MachineNotes {
             warn("awaitsNotes()", thrown);
           }
           awaitsNotes = false;
-        }));
+        }).awaited(awaitsNotes));
     if (isPaused() && view.after().equals(machine.applied())) {
       machine.calls().append(Call.marker(() -> isAsking = false));
     } else {
       machine.calls().append(
           Call.of("note()", () -> user.note(view).map(LogEntry::note), this::send)
-              .onFailure(this::failed));
+              .onFailure(this::failed).awaited(awaitsNotes));
     }
   }
 

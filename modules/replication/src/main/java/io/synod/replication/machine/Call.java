@@ -45,7 +45,10 @@ public abstract class Call {
     return 0;
   }
 
-  /** False if only the callers of this node would miss its result for some milliseconds. */
+  /**
+   * False for a routine call: only the callers of this node would miss its result for some
+   * milliseconds, and {@link #end} uses no plugin except through the effects of the turn.
+   */
   protected boolean isAwaited() {
     return true;
   }

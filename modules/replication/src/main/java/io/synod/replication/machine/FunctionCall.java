@@ -17,6 +17,7 @@ public final class FunctionCall<T> extends Call {
   private Consumer<Throwable> failed;
   private OptionalLong deadline = OptionalLong.empty();
   private boolean precedesLog;
+  private boolean isAwaited = true;
   private T result;
   private Throwable thrown;
 
@@ -47,6 +48,17 @@ public final class FunctionCall<T> extends Call {
   public FunctionCall<T> beforeLog() {
     precedesLog = true;
     return this;
+  }
+
+  /** With false, the call is routine: see {@link #isAwaited}. */
+  public FunctionCall<T> awaited(boolean isNeededNow) {
+    isAwaited = isNeededNow;
+    return this;
+  }
+
+  @Override
+  protected boolean isAwaited() {
+    return isAwaited;
   }
 
   @Override

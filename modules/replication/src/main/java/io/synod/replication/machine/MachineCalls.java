@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 public final class MachineCalls {
   /** A slice takes up to so many calls of each queue. */
   private static final int SLICE_CALLS = 128;
+  /** A backlog of this size is worth waking the state machine, also if nobody waits for it. */
+  private static final int COLLECTED_BYTES = 16 << 10;
   private static final long WATCH_NANOS = Durations.REPORT;
 
   private final Clock clock;
@@ -294,6 +296,18 @@ public final class MachineCalls {
     @Override
     public boolean isAwaited() {
       return isSliceAwaited;
+    }
+
+    @Override
+    public boolean mayCollect() {
+      return !isLogAwaited && queries.isEmpty() && logBytes < COLLECTED_BYTES
+          && log.stream().noneMatch(Call::isAwaited);
+    }
+
+    @Override
+    public boolean isRoutine() {
+      return betweenSlices.isEmpty() && stage instanceof Running present
+          && present.slice().isRoutine();
     }
 
     @Override

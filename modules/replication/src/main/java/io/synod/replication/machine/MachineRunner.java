@@ -29,6 +29,12 @@ public interface MachineRunner {
      */
     boolean isAwaited();
 
+    /** Whether {@link #begin} may wait a few milliseconds for more calls; ask after each turn. */
+    boolean mayCollect();
+
+    /** Whether the machine's thread may run {@link #end} between two turns. */
+    boolean isRoutine();
+
     /** The loop must see all that the machine's thread has written. An exception stops the node. */
     void end(Slice.Result result);
   }

@@ -38,6 +38,15 @@ public final class Slice {
     return calls.length;
   }
 
+  boolean isRoutine() {
+    for (Call call : calls) {
+      if (call.isAwaited()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   Call get(int index) {
     return calls[index];
   }

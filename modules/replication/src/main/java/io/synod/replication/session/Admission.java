@@ -1,5 +1,6 @@
 package io.synod.replication.session;
 
+import io.synod.api.replication.Preadmission;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.machine.Call;
 import io.synod.replication.machine.MachineCalls;
@@ -17,6 +18,11 @@ public final class Admission {
   private final UnaryOperator<byte[]> admit;
   /** Null if the next command needs a call of its own. */
   private Commands open;
+
+  /** The receiver of an outcome, if it may have asked {@link Preadmission} about its command. */
+  public interface Caller {
+    boolean isAdmitted();
+  }
 
   /** {@code admit} runs on the machine's thread, and does not throw. */
   public Admission(MachineCalls calls, UnaryOperator<byte[]> admit) {

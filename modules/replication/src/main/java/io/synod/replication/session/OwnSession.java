@@ -85,8 +85,9 @@ public final class OwnSession {
   private Pending unnumbered(byte[] command, Consumer<Outcome> then) {
     arrival = arrival.isPresent() ? arrival : OptionalLong.of(context.clock().nanos());
     Deadline deadline = TimedCaller.deadline(then, arrival.getAsLong(), requestTimeoutNanos);
-    return intake.admission().of(
-        new Pending(0, 0, command, deadline, new Waiter(then, intake)), command);
+    Pending pending = new Pending(0, 0, command, deadline, new Waiter(then, intake));
+    return then instanceof Admission.Caller caller && caller.isAdmitted()
+        ? pending : intake.admission().of(pending, command);
   }
 
   private void openIfNeeded() {

@@ -11,6 +11,7 @@ import io.synod.testkit.fake.LayerHarness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class MachineCallsTest {
@@ -150,6 +151,46 @@ class MachineCallsTest {
     calls.logIsAwaited(true);
 
     assertThat(runner.isAwaited()).isTrue();
+  }
+
+  /** Returns the work of a runner that has not begun its slice. */
+  private MachineRunner.Work requestedBy(Consumer<MachineCalls> requests) {
+    List<MachineRunner.Work> requested = new ArrayList<>();
+    MachineCalls own = new MachineCalls(harness.context(Settings.DEFAULTS), new MachineRunner() {
+      @Override
+      public void start(Work work) {
+        requested.add(work);
+      }
+
+      @Override
+      public void await() {
+        throw new AssertionError("nothing waits");
+      }
+    });
+    own.logIsAwaited(false);
+    own.append(Call.of("", () -> "routine", ended::add).awaited(false));
+    requests.accept(own);
+    return requested.get(0);
+  }
+
+  @Test
+  void onlyRoutineCallsForWhichNobodyWaitsMayBeCollected() {
+    assertThat(requestedBy(own -> {}).mayCollect()).isTrue();
+    assertThat(requestedBy(own -> own.logIsAwaited(true)).mayCollect()).isFalse();
+    assertThat(requestedBy(own -> own.ask(Call.marker(() -> {}))).mayCollect()).isFalse();
+    assertThat(requestedBy(own -> own.append(Call.marker(() -> {}))).mayCollect()).isFalse();
+  }
+
+  @Test
+  void onlyASliceOfRoutineCallsMayEndOnAnotherThread() {
+    MachineRunner.Work routine = requestedBy(own -> {});
+    MachineRunner.Work other = requestedBy(own -> own.append(Call.marker(() -> {})));
+
+    routine.begin();
+    other.begin();
+
+    assertThat(routine.isRoutine()).isTrue();
+    assertThat(other.isRoutine()).isFalse();
   }
 
   @Test

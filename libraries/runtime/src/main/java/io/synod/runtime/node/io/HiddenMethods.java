@@ -95,7 +95,14 @@ public final class HiddenMethods {
     return type.getName().replaceFirst("\\$\\$.*|/.*", "");
   }
 
-  /** The type whose code runs; empty if the machine lacks that method. */
+  /** Whether no decorator has an {@code admit} of its own. */
+  public boolean onlyForwardAdmit() {
+    Method admit =
+        OPTIONAL.stream().filter(one -> one.getName().equals("admit")).findAny().orElseThrow();
+    return seen.stream().map(machine -> ownerOf(admit, machine))
+        .filter(owner -> !owner.equals(Optional.of(ForwardingStateMachine.class))).count() == 1;
+  }
+
   /** Those for which that machine does not simply inherit the default. */
   public static Set<Hook> overriddenBy(StateMachine machine) {
     Set<String> names = OPTIONAL.stream()
@@ -106,6 +113,7 @@ public final class HiddenMethods {
     return hooks;
   }
 
+  /** The type whose code runs; empty if the machine lacks that method. */
   private static Optional<Class<?>> ownerOf(Method method, StateMachine machine) {
     try {
       return Optional.of(machine.getClass()

@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
@@ -46,6 +48,19 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
      * callers.
      */
     void end() throws StorageException;
+
+    /** Whether {@link #answer} may run on another thread. */
+    default boolean answersAnywhere() {
+      return false;
+    }
+
+    /**
+     * The part of {@link #end} for the callers in this process. The result is run afterwards, while
+     * the loop may go on.
+     */
+    default Runnable answer() {
+      return () -> {};
+    }
   }
 
   private static final SafeLog LOG = SafeLog.of(EventLoop.class);
@@ -71,6 +86,10 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   private final String name;
   private final LoopRunner runner;
   private final Object afterwards = new Object();
+  /** Held in a turn, and by a thread that answers in place of the sleeping loop. */
+  private final ReentrantLock inTurn = new ReentrantLock();
+  /** What such a thread has met; usually null. Guarded by that lock. */
+  private Throwable failedElsewhere;
   private volatile boolean stopping;
   private volatile boolean ended;
   private Turn turn;
@@ -201,7 +220,7 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
 
   /** Whether the calling thread is the loop. */
   public boolean isCurrent() {
-    return Thread.currentThread().equals(runner.thread());
+    return Thread.currentThread().equals(runner.thread()) || inTurn.isHeldByCurrentThread();
   }
 
   /** Whether the loop was told to end, or has ended. May be called on any thread. */
@@ -259,12 +278,7 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   boolean runTurn() {
     Optional<Throwable> failure = Optional.empty();
     try {
-      if (!stopping) {
-        turns.lazySet(turns.get() + 1);
-        boolean begun = turn.begin();
-        if (runTasks() + timers.fire() > 0 || begun || turn.pending()) {
-          turn.end();
-        }
+      if (turnUnlessStopping()) {
         forgetInterrupt();
         runner.afterTurn();
         return true;
@@ -273,10 +287,67 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
       // A task that waits is cancelled by a stop.
       failure = stopping && e instanceof CancellationException ? Optional.empty() : Optional.of(e);
     }
-    ended = true;
+    inTurn.lock(); // waits for a thread that answers
+    try {
+      ended = true;
+    } finally {
+      inTurn.unlock();
+    }
     abandonQueued();
     onEnd.accept(failure);
     return false;
+  }
+
+  private boolean turnUnlessStopping() throws Throwable {
+    inTurn.lock();
+    try {
+      if (failedElsewhere != null) {
+        throw failedElsewhere;
+      } else if (stopping) {
+        return false;
+      }
+      turns.lazySet(turns.get() + 1);
+      boolean begun = turn.begin();
+      if (runTasks() + timers.fire() > 0 || begun || turn.pending()) {
+        turn.end();
+      }
+      return true;
+    } finally {
+      inTurn.unlock();
+    }
+  }
+
+  /**
+   * If the loop sleeps, runs the task on the calling thread and answers the callers, who so need
+   * not wait for the loop to wake. The rest of the turn follows on the loop.
+   *
+   * @param isPossible is asked like the task, when no turn runs
+   * @return false if the task has not run
+   */
+  boolean tryToAnswer(BooleanSupplier isPossible, LoopTask task) {
+    if (!inTurn.tryLock()) {
+      return false;
+    }
+    Runnable wakeCallers = () -> {};
+    try {
+      if (!runner.isIdle() || isStopping() || failedElsewhere != null || !turn.answersAnywhere()
+          || !isPossible.getAsBoolean()) {
+        return false;
+      }
+      task.run();
+      wakeCallers = turn.answer();
+    } catch (Throwable e) {
+      failedElsewhere = e;
+    } finally {
+      inTurn.unlock();
+    }
+    wakeCallers.run();
+    post(() -> {});
+    return true;
+  }
+
+  LoopTimers timers() {
+    return timers;
   }
 
   private int runTasks() throws StorageException {

@@ -79,7 +79,8 @@ public final class LoopTimers implements Timers {
     return earliest == NEVER ? NEVER : Math.max(0, earliest - now());
   }
 
-  private long now() {
+  /** Nanoseconds since these timers were made. */
+  long now() {
     return clock.nanos() - origin;
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.runtime.node.loop;
 
+import io.synod.api.effect.Timers;
 import io.synod.callbacks.Watchdog;
 import io.synod.replication.machine.MachineRunner;
 import io.synod.replication.machine.MachineRunner.Hook;
@@ -27,6 +28,8 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   /** For how long a node that stops waits for a call of its state machine. */
   private static final long LAST_CALL_MILLIS = 5_000;
   private static final long LOOK_MILLIS = 100;
+  /** Slices for which nobody waits begin at least so far apart, and wait at most twice as long. */
+  private static final long COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final String name;
   private final EventLoop loop;
@@ -39,6 +42,10 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private MachineRunner.Work requested;
   /** Null unless its results are still to be taken. */
   private Run running;
+  /** By the clock of the timers, which begins at 0. */
+  private long begunNanos = -COLLECT_NANOS;
+  /** Null unless the requested work collects calls. Mostly a turn comes before it. */
+  private Timers.Timer collecting;
   private volatile Thread thread;
   private volatile long runs;
 
@@ -70,13 +77,23 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
     requested = work;
   }
 
-  /** Hands over all that the turn has asked for. */
+  /** Hands over all that the turn has asked for, unless that can wait for more. */
   public void endOfTurn() {
-    handOver(outlet);
+    if (requested == null || !requested.mayCollect()
+        || loop.timers().now() - begunNanos >= COLLECT_NANOS) {
+      handOver(outlet);
+    } else if (collecting == null) {
+      collecting = loop.timers().after(2 * COLLECT_NANOS, () -> {});
+    }
   }
 
   private void handOver(Executor through) {
+    if (collecting != null) {
+      collecting.cancel();
+      collecting = null;
+    }
     if (requested != null) {
+      begunNanos = loop.timers().now();
       Run run = new Run(requested);
       running = run;
       requested = null;
@@ -192,7 +209,9 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
     void onMachine(Slice slice) {
       as(() -> result = slice.run(System::nanoTime, loop::isStopping));
       returned.complete(null);
-      loop.post(this);
+      if (!isAwaited || !result.isComplete() || !loop.tryToAnswer(work::isRoutine, this)) {
+        loop.post(this);
+      }
     }
 
     void noteIfAwaited() {

@@ -3,6 +3,7 @@ package io.synod.runtime.node.monitor;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.Preadmission;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
@@ -24,13 +25,15 @@ public final class MachineExtras {
   private final MachineCalls calls;
   private final StateMachine machine;
   private final Snapshots snapshots;
+  private final boolean mayPreadmit;
   private Optional<SnapshotInfo> askedAfter = Optional.empty();
   private boolean wasAsked;
-  private long heapBytes;
   private LongConsumer onSize = bytes -> {};
-  private volatile boolean ignoresDataLimit;
+  private volatile Answers last = Answers.NONE;
 
-  private record Answers(long heapBytes, boolean ignoresDataLimit) {}
+  private record Answers(long heapBytes, boolean ignoresDataLimit, Preadmission preadmission) {
+    static final Answers NONE = new Answers(0, false, command -> false);
+  }
 
   private static final class Counter extends OutputStream {
     private long bytes;
@@ -46,8 +49,14 @@ public final class MachineExtras {
     }
   }
 
-  /** {@code machine} is that of the user, so that observers do not see it being weighed. */
-  public MachineExtras(MachineCalls calls, StateMachine machine, Snapshots snapshots) {
+  /**
+   * {@code machine} is that of the user, so that observers do not see it being weighed.
+   *
+   * @param mayPreadmit whether the threads that submit commands may run its {@link Preadmission}
+   */
+  public MachineExtras(
+      MachineCalls calls, StateMachine machine, Snapshots snapshots, boolean mayPreadmit) {
+    this.mayPreadmit = mayPreadmit;
     this.calls = calls;
     this.machine = machine;
     this.snapshots = snapshots;
@@ -62,19 +71,19 @@ public final class MachineExtras {
     askedAfter = snapshots.newest();
     calls.ask(Call.of("extras()", () -> {
       StateMachine.Extras extras = machine.extras();
-      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit());
-    }, this::take).onFailure(thrown -> take(new Answers(0, false))));
+      return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit(),
+          mayPreadmit && extras instanceof Preadmission own ? own : Answers.NONE.preadmission);
+    }, this::take).onFailure(thrown -> take(Answers.NONE)));
   }
 
   private void take(Answers answers) {
-    heapBytes = answers.heapBytes;
-    ignoresDataLimit = answers.ignoresDataLimit;
+    last = answers;
     onSize.accept(stateBytes());
   }
 
   /** As of the newest snapshot, whose length stands in if the state machine says nothing. */
   public long stateBytes() {
-    return heapBytes > 0 || machine instanceof DiskStateMachine ? heapBytes
+    return last.heapBytes > 0 || machine instanceof DiskStateMachine ? last.heapBytes
         : inHeap(askedAfter.map(SnapshotInfo::length).orElse(0L));
   }
 
@@ -116,12 +125,18 @@ public final class MachineExtras {
 
   /** Any thread. */
   public boolean ignoresDataLimit() {
-    return ignoresDataLimit;
+    return last.ignoresDataLimit;
+  }
+
+  /** Whether that command needs no call of {@link StateMachine#admit}. Any thread. */
+  public boolean admitsUnchanged(byte[] command) {
+    return last.preadmission.admitsUnchanged(command);
   }
 
   /** The estimate is as old as the last snapshot, so the heap must confirm it. */
   public Optional<String> warning() {
     long heap = Runtime.getRuntime().maxMemory();
+    long heapBytes = last.heapBytes;
     if (heapBytes < heap / 100 * WARNING_PERCENT || HeapUse.now().used() < heap / 2) {
       return Optional.empty();
     }

@@ -12,13 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The stages that one turn of the loop completes, given to the user's executor as one batch. Loop
- * thread only, unless a method says otherwise.
+ * The stages that one turn of the loop completes, given to the user's executor as one batch. If
+ * threads block for all of them, and no earlier callback is left, these threads are woken directly.
+ * Loop thread only, unless a method says otherwise.
  */
 public final class CallerFutures {
   private static final long BASE_SIZE = 64;
   /** Each idle replica of a host keeps an empty batch. */
   private static final int MOST_EXPECTED = 32;
+  private static final Runnable NOTHING = () -> {};
 
   private final CallbackExecutor callbacks;
   private final EventLoop loop;
@@ -74,13 +76,23 @@ public final class CallerFutures {
   }
 
   public void handOver() {
+    take().run();
+  }
+
+  /** As {@link #handOver}, but leaves it to the result to wake blocked threads, on any thread. */
+  public Runnable take() {
     if (batch.stages.isEmpty()) {
-      return;
+      return NOTHING;
     }
     Batch full = batch;
     batch = new Batch(Math.min(full.size(), MOST_EXPECTED));
+    if (callbacks.isIdle() && full.isOnlyAwaited()) {
+      return new BlockedCallers(full.publish(), callbacks,
+          full.size() == 1 ? NOTHING : loop.wakeUp().whileWaking())::wake;
+    }
     waiting.addAndGet(full.bytes);
     callbacks.run(loop.wakeUp().after(full));
+    return NOTHING;
   }
 
   private record Failed(Throwable cause) {}
@@ -93,6 +105,27 @@ public final class CallerFutures {
     Batch(int expected) {
       stages = new ArrayList<>(expected);
       values = new ArrayList<>(expected);
+    }
+
+    boolean isOnlyAwaited() {
+      for (CompletableFuture<?> stage : stages) {
+        if (!(stage instanceof CallerStage<?> own && own.isOnlyAwaited())) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    /** All are done before the first thread wakes, so none sees an earlier one unanswered. */
+    @SuppressWarnings("unchecked") // add() got each value with a stage of its type
+    List<CallerStage<?>> publish() {
+      List<CallerStage<?>> published = new ArrayList<>(size());
+      for (int i = 0; i < size(); i++) {
+        CallerStage<Object> stage = (CallerStage<Object>) stages.get(i);
+        stage.publish(values.get(i));
+        published.add(stage);
+      }
+      return published;
     }
 
     @Override

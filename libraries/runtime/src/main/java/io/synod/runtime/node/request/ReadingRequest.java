@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A request of the embedding program that changes nothing, and waits for room for its answer. */
 abstract class ReadingRequest<T> extends Request {
-  public final CompletableFuture<T> stage = new CompletableFuture<>();
+  public final CompletableFuture<T> stage = new CallerStage<>();
   private final MachineAccess access;
   private final T stopped;
 

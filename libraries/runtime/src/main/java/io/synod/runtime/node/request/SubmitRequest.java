@@ -2,6 +2,7 @@ package io.synod.runtime.node.request;
 
 import io.synod.api.message.CallerTime;
 import io.synod.api.replication.Outcome;
+import io.synod.replication.session.Admission;
 import io.synod.replication.session.TimedCaller;
 import java.util.List;
 import java.util.Optional;
@@ -13,25 +14,33 @@ import java.util.function.Consumer;
  * A submitted command without an answer. The same object is the task in the queue, the entry in the
  * list of waiting requests, and the callback.
  */
-public final class SubmitRequest extends Request implements Consumer<Outcome>, TimedCaller {
+public final class SubmitRequest extends Request
+    implements Consumer<Outcome>, TimedCaller, Admission.Caller {
   private final MachineAccess access;
   private final byte[] command;
   private final BiConsumer<byte[], Consumer<Outcome>> submit;
   private final Optional<CallerTime.Limit> limit;
-  public final CompletableFuture<Outcome> stage = new CompletableFuture<>();
+  private final boolean isAdmitted;
+  public final CompletableFuture<Outcome> stage = new CallerStage<>();
 
-  /** {@code submit} takes the command on the loop. */
+  /** On the caller's thread. {@code submit} takes the command on the loop. */
   public SubmitRequest(MachineAccess access, byte[] command,
       BiConsumer<byte[], Consumer<Outcome>> submit, Optional<CallerTime.Limit> limit) {
     this.limit = limit;
     this.submit = submit;
     this.access = access;
     this.command = command;
+    this.isAdmitted = access.extras().admitsUnchanged(command);
   }
 
   @Override
   public Optional<CallerTime.Limit> limit() {
     return limit;
+  }
+
+  @Override
+  public boolean isAdmitted() {
+    return isAdmitted;
   }
 
   @Override

@@ -203,12 +203,66 @@ class EventLoopTest {
     assertThat(onLoop.join()).isTrue();
   }
 
+  @Test
+  void anotherThreadAnswersForASleepingLoopWhichThenEndsTheTurn() {
+    start(() -> trace.add("end"));
+    await().until(() -> trace.contains("end"));
+
+    await().until(() -> loop.tryToAnswer(() -> true, () -> trace.add("task")));
+
+    await().untilAsserted(
+        () -> assertThat(trace).endsWith("task", "answer", "callers woken", "end"));
+  }
+
+  @Test
+  void noOtherThreadAnswersDuringATurnOrAfterTheEnd() {
+    CompletableFuture<Void> inTurn = new CompletableFuture<>();
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    start(() -> {
+      inTurn.complete(null);
+      mayEnd.join();
+    });
+    inTurn.join();
+    final boolean duringTurn = loop.tryToAnswer(() -> true, () -> {});
+    mayEnd.complete(null);
+    stop();
+
+    assertThat(duringTurn).isFalse();
+    assertThat(loop.tryToAnswer(() -> true, () -> {})).isFalse();
+  }
+
+  @Test
+  void anExceptionOnThatThreadEndsTheLoopAndAnswersNobody() {
+    RuntimeException failure = new IllegalStateException("broken");
+    start(() -> trace.add("end"));
+    await().until(() -> trace.contains("end"));
+
+    await().until(() -> loop.tryToAnswer(() -> true, () -> {
+      trace.add("task");
+      throw failure;
+    }));
+
+    assertThat(ended.join()).containsSame(failure);
+    assertThat(trace).endsWith("task");
+  }
+
   private void start(EventLoopTurnEnd end) {
     loop.start(
         new EventLoop.Turn() {
           @Override
           public boolean pending() {
             return false;
+          }
+
+          @Override
+          public boolean answersAnywhere() {
+            return true;
+          }
+
+          @Override
+          public Runnable answer() {
+            trace.add("answer");
+            return () -> trace.add("callers woken");
           }
 
           @Override

@@ -7,6 +7,7 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import io.synod.api.effect.Clock;
 import io.synod.callbacks.Watchdog;
 import io.synod.replication.machine.MachineRunner;
 import io.synod.replication.machine.Slice;
@@ -25,9 +26,10 @@ class MachineWorkerTest {
   private final MachineRunner.Work work = mock(MachineRunner.Work.class);
   private final Slice slice = mock(Slice.class);
   private final Slice.Result result = new Slice.Result(1, true, Optional.empty());
-  private final MachineWorker worker = new MachineWorker("n1",
-      new EventLoop("loop", new LoopTimers(new SystemClock()), 0), Runnable::run, outlet::add,
-      watchdog, Set.of(), () -> "");
+  private final Clock clock = mock(Clock.class);
+  private final LoopTimers timers = new LoopTimers(clock);
+  private final MachineWorker worker = new MachineWorker("n1", new EventLoop("loop", timers, 0),
+      Runnable::run, outlet::add, watchdog, Set.of(), () -> "");
 
   @BeforeEach
   void prepareOneSlice() {
@@ -48,6 +50,49 @@ class MachineWorkerTest {
 
     outlet.forEach(Runnable::run);
     verify(slice).run(any(), any());
+  }
+
+  /** Runs a slice, and requests the next one at once. */
+  private void requestAgain() {
+    when(work.mayCollect()).thenReturn(true);
+    worker.start(work);
+    worker.await();
+    worker.start(work);
+    worker.endOfTurn();
+    assertThat(outlet).isEmpty();
+  }
+
+  @Test
+  void workForWhichNobodyWaitsIsCollectedUntilATimerCausesATurn() {
+    requestAgain();
+
+    long due = timers.untilNext();
+    when(clock.nanos()).thenReturn(due);
+    assertThat(timers.fire()).isOne();
+    worker.endOfTurn();
+
+    assertThat(outlet).hasSize(1);
+  }
+
+  @Test
+  void collectedWorkBeginsAsSoonAsSomebodyWaits() {
+    requestAgain();
+
+    when(work.mayCollect()).thenReturn(false);
+    worker.endOfTurn();
+
+    assertThat(outlet).hasSize(1);
+    assertThat(timers.untilNext()).isEqualTo(LoopTimers.NEVER);
+  }
+
+  @Test
+  void theFirstWorkAfterAPauseBeginsAtOnce() {
+    when(work.mayCollect()).thenReturn(true);
+    worker.start(work);
+
+    worker.endOfTurn();
+
+    assertThat(outlet).hasSize(1);
   }
 
   @Test
