@@ -154,8 +154,9 @@ class CostOfACommandTest {
   @Test
   void aCallerThatBlocksNeedsNoThreadForCallbacks() {
     assumeTrue(Files.exists(Path.of("/proc/self/task")), "only Linux counts switches");
-    assertThat(perCommand(500, 1, () -> switches("synod-n[1-3]-call")))
-        .as("thread switches a command").isLessThan(0.5);
+    LongSupplier ofCallbacks = () -> switches("synod-n[1-3]-call");
+    assertThat(ofCallbacks.getAsLong()).as("switches during the warm-up").isPositive();
+    assertThat(perCommand(500, 1, ofCallbacks)).as("thread switches a command").isLessThan(0.5);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.synod.typed.Types;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -108,6 +109,31 @@ class TypedAdmissionTest {
         checked.incrementAndGet();
         return super.admit(command);
       }
+    });
+    checked.set(0);
+
+    client.submit(new Add(List.of("second")));
+
+    assertThat(checked).hasValue(1);
+  }
+
+  @Test
+  void aDecoratorThatHidesItsInnerMachineSeesEachCommand() throws Exception {
+    AtomicInteger checked = new AtomicInteger();
+    StateClient<Words> client = start(typed -> {
+      Map<String, StateMachine> hidden = Map.of("inner", typed);
+      return new ForwardingStateMachine() {
+        @Override
+        protected StateMachine inner() {
+          return hidden.get("inner");
+        }
+
+        @Override
+        public byte[] admit(byte[] command) {
+          checked.incrementAndGet();
+          return super.admit(command);
+        }
+      };
     });
     checked.set(0);
 

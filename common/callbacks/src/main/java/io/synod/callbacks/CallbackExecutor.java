@@ -27,7 +27,7 @@ public final class CallbackExecutor implements AutoCloseable {
   private final Optional<UsersExecutor> users;
   private final Watchdog watchdog;
   private final AtomicInteger blocked = new AtomicInteger();
-  /** The batches whose last callback has not returned. */
+  /** The batches for which later ones would wait. */
   private final AtomicInteger unfinished = new AtomicInteger();
   /** Its own thread and its queue; null before the first use. Guarded by this. */
   private ThreadPoolExecutor own;
@@ -66,7 +66,7 @@ public final class CallbackExecutor implements AutoCloseable {
     return users.isEmpty();
   }
 
-  /** Whether all callbacks that were passed in have returned. */
+  /** Whether each callback that was passed in has returned, or blocks and was passed by. */
   public boolean isIdle() {
     return unfinished.get() == 0;
   }
@@ -243,6 +243,8 @@ public final class CallbackExecutor implements AutoCloseable {
         } else if (rest.first < batch.size()) {
           // The executor may run the task on the calling thread, which must not be this one.
           executeHere(() -> execute(rest));
+        } else {
+          unfinished.decrementAndGet();
         }
       }
     }

@@ -139,6 +139,20 @@ class CallbackExecutorTest {
   }
 
   @Test
+  void isIdleAgainWhenABlockedLastCallbackWasPassedBy() {
+    callbacks = on(Optional.of(task -> new Thread(task).start()));
+    CountDownLatch held = new CountDownLatch(1);
+    batch(() -> awaitQuietly(held));
+
+    await().until(callbacks::isIdle);
+    held.countDown();
+    batch(() -> done.add("idle while it runs: " + callbacks.isIdle()));
+
+    awaitDone("idle while it runs: false");
+    await().until(callbacks::isIdle);
+  }
+
+  @Test
   void aCallbackThatBlocksAfterCloseLosesNoLaterOne() {
     CountDownLatch held = new CountDownLatch(1);
     CompletableFuture<Void> started = new CompletableFuture<>();

@@ -147,7 +147,8 @@ public final class NodeBuilder {
   /**
    * The executor on which the node completes the stages that it returns, and so runs the callbacks
    * that are chained to them. All stages of one turn of the loop are one task. The node's loop
-   * calls {@code execute}, which must not block.
+   * calls {@code execute}, which must not block. If nothing is chained to a stage, a thread that
+   * blocks for it may get its answer without the executor.
    *
    * <p>Without this setting, one thread of the node completes the stages in order. If a callback
    * has not returned after 5 seconds, the node logs its stack trace, and another thread continues

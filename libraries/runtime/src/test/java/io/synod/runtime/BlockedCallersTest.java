@@ -103,9 +103,8 @@ class BlockedCallersTest extends OwnNodes {
     assertWaitsForTheCallback(submit(HOLD));
   }
 
-  /** The JDK lets any thread that waits for a stage help with its functions. */
   @Test
-  void aChainedFunctionRunsNeitherOnTheLoopNorOnTheThreadOfTheStateMachine() {
+  void aChainedFunctionRunsOnTheThreadForCallbacksAlthoughAnotherOneBlocks() {
     CompletableFuture<Outcome> command = submit(HOLD);
     FutureTask<Outcome> caller = blockIn(command::join);
     CompletableFuture<String> ranOn = new CompletableFuture<>();
@@ -113,7 +112,7 @@ class BlockedCallersTest extends OwnNodes {
 
     machine.release.countDown();
 
-    assertThat(ranOn).succeedsWithin(PATIENCE).isIn("synod-n1-callbacks", "caller");
+    assertThat(ranOn).succeedsWithin(PATIENCE).isEqualTo("synod-n1-callbacks");
     assertThat(caller).succeedsWithin(PATIENCE).isInstanceOf(Outcome.Applied.class);
   }
 

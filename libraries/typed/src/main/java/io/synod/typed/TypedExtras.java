@@ -8,6 +8,11 @@ import java.io.IOException;
 /** {@code heapBytes} is as of the last snapshot that was written or restored. */
 record TypedExtras(long heapBytes, Importable machine, Types<?> types)
     implements StateMachine.Extras, Importable, Preadmission {
+  @Override
+  public boolean isFor(StateMachine other) {
+    return other instanceof TypedStateMachine<?>;
+  }
+
   /** Only the state tells which rule a {@link Corrected} command gets. */
   @Override
   public boolean admitsUnchanged(byte[] command) {
@@ -17,6 +22,7 @@ record TypedExtras(long heapBytes, Importable machine, Types<?> types)
       return false;
     }
   }
+
   @Override
   public void prepareImport(int level) throws IOException {
     machine.prepareImport(level);

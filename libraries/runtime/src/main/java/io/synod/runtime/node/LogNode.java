@@ -74,6 +74,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
 final class LogNode implements NodeKind<Node> {
@@ -189,7 +190,7 @@ final class LogNode implements NodeKind<Node> {
             : JournaledLog.NONE));
     // The loop of a host submits commands, too, and must not run code of the user.
     extras = new MachineExtras(core.replication().calls(), machine.own(), layers.snapshots(),
-        inHost.isEmpty() && hidden.onlyForwardAdmit());
+        hidden.soleAdmitter().filter(any -> inHost.isEmpty()));
     output().connect(passives, core.peers()::sendsTo, measurements);
     output().delayOwnVotesWhile(core::needsVotesOfPeers, threads.loop()::step);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
@@ -273,7 +274,15 @@ final class LogNode implements NodeKind<Node> {
     return new NodeTurn(core, handler, output().effects(), clients, notifier, threads.completions(),
         new NodeTurn.Machine(worker, extras),
         () -> space.holds(threads.loop().queuedBytes() + core.replication().waitingBytes()),
-        inHost.isEmpty() && threads.callbacks().hasOwnThread());
+        inHost.isEmpty() && threads.callbacks().hasOwnThread() && hasOnlyOwnLayers());
+  }
+
+  /** The layer of a plugin may rely on the thread of the loop. */
+  private boolean hasOnlyOwnLayers() {
+    ProtocolStack all = assembled.layers();
+    return Stream.of(all.configurations(), all.acceptor(), all.register(), all.consensus(),
+        all.election(), all.broadcast())
+        .allMatch(layer -> layer.getClass().getName().startsWith("io.synod."));
   }
 
   /** Whether the application listens, or waits for an answer. */

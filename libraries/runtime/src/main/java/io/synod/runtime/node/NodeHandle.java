@@ -301,7 +301,7 @@ final class NodeHandle implements Node, PortOwner, StopAdvisor, DataLimit, Timed
   private void whenQuorumAnswers(LoopQuery<?> query, String otherwise, Runnable then) {
     core.machine().read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
       if (outcome instanceof ReadOutcome.Answer) {
-        then.run();
+        loop.post(then::run); // the state machine's thread may have ended the read
       } else {
         query.refuse(new IllegalStateException("no quorum answered in time, so " + otherwise
             + core.report().status().problem().map(problem -> ": " + problem).orElse("")));

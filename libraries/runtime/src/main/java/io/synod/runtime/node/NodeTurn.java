@@ -14,7 +14,7 @@ import io.synod.serving.gateway.ClientGateway;
 /**
  * The end of a turn: the core, the state machine, disk and network, and then the callers.
  *
- * @param answersAnywhere false if an executor of the user might run callbacks on the calling thread
+ * @param answersAnywhere false if callbacks or plugins could notice another thread
  */
 record NodeTurn(
     NodeCore core, MessageHandler handler, DurabilityRule effects, ClientGateway clients,

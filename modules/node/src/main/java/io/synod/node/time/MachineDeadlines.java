@@ -98,7 +98,7 @@ final class MachineDeadlines {
           failed = false;
           due = answer;
           answeredAfter = after;
-        }).onFailure(this::failed).awaited(false));
+        }).onFailure(this::failed).awaited(!machine.hasBacklog()));
   }
 
   private void failed(Throwable thrown) {

@@ -135,19 +135,20 @@ public final class MachineNotes {
     StateMachine user = machine.applier().machine();
     asked = view;
     isAsking = true;
+    boolean isRoutine = !awaitsNotes && machine.hasBacklog();
     machine.calls().append(Call.of("awaitsNotes()", () -> user.awaitsNotes(view),
         answer -> awaitsNotes = answer).onFailure(thrown -> {
           if (awaitsNotes) {
             warn("awaitsNotes()", thrown);
           }
           awaitsNotes = false;
-        }).awaited(awaitsNotes));
+        }).awaited(!isRoutine));
     if (isPaused() && view.after().equals(machine.applied())) {
       machine.calls().append(Call.marker(() -> isAsking = false));
     } else {
       machine.calls().append(
           Call.of("note()", () -> user.note(view).map(LogEntry::note), this::send)
-              .onFailure(this::failed).awaited(awaitsNotes));
+              .onFailure(this::failed).awaited(!isRoutine));
     }
   }
 

@@ -101,6 +101,11 @@ public final class MachineSide {
     return handed;
   }
 
+  /** Whether a value waits, so that a further call needs no slice of its own. */
+  public boolean hasBacklog() {
+    return applied().before(handed);
+  }
+
   public void listen(Listener listener) {
     listeners.add(listener);
   }

@@ -47,7 +47,7 @@ public abstract class Call {
 
   /**
    * False for a routine call: only the callers of this node would miss its result for some
-   * milliseconds, and {@link #end} uses no plugin except through the effects of the turn.
+   * milliseconds, and the machine's thread may run {@link #end} while the loop sleeps.
    */
   protected boolean isAwaited() {
     return true;

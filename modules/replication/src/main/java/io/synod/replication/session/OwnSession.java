@@ -68,7 +68,7 @@ public final class OwnSession {
   }
 
   public void add(byte[] command, Consumer<Outcome> then) {
-    commands.add(unnumbered(command, then));
+    commands.add(unnumbered(command, then, isAdmitted(then)));
     openIfNeeded();
   }
 
@@ -76,18 +76,22 @@ public final class OwnSession {
   public void addFenced(BooleanSupplier lasts, byte[] command, Consumer<Outcome> then) {
     Fence fence = new Fence(lasts, intake.level(), intake.forwarder());
     fence.rejection().ifPresentOrElse(then, () -> {
-      commands.add(unnumbered(
-          command, outcome -> then.accept(TooLarge.explained(outcome, Fence.ENDED))).by(fence));
+      commands.add(unnumbered(command,
+          outcome -> then.accept(TooLarge.explained(outcome, Fence.ENDED)), isAdmitted(then))
+          .by(fence));
       openIfNeeded();
     });
   }
 
-  private Pending unnumbered(byte[] command, Consumer<Outcome> then) {
+  private static boolean isAdmitted(Consumer<Outcome> then) {
+    return then instanceof Admission.Caller caller && caller.isAdmitted();
+  }
+
+  private Pending unnumbered(byte[] command, Consumer<Outcome> then, boolean isAdmitted) {
     arrival = arrival.isPresent() ? arrival : OptionalLong.of(context.clock().nanos());
     Deadline deadline = TimedCaller.deadline(then, arrival.getAsLong(), requestTimeoutNanos);
     Pending pending = new Pending(0, 0, command, deadline, new Waiter(then, intake));
-    return then instanceof Admission.Caller caller && caller.isAdmitted()
-        ? pending : intake.admission().of(pending, command);
+    return isAdmitted ? pending : intake.admission().of(pending, command);
   }
 
   private void openIfNeeded() {

@@ -95,12 +95,13 @@ public final class HiddenMethods {
     return type.getName().replaceFirst("\\$\\$.*|/.*", "");
   }
 
-  /** Whether no decorator has an {@code admit} of its own. */
-  public boolean onlyForwardAdmit() {
+  /** The one machine with an {@code admit} of its own, if all others only forward that. */
+  public Optional<StateMachine> soleAdmitter() {
     Method admit =
         OPTIONAL.stream().filter(one -> one.getName().equals("admit")).findAny().orElseThrow();
-    return seen.stream().map(machine -> ownerOf(admit, machine))
-        .filter(owner -> !owner.equals(Optional.of(ForwardingStateMachine.class))).count() == 1;
+    List<StateMachine> own = seen.stream().filter(
+        one -> !ownerOf(admit, one).equals(Optional.of(ForwardingStateMachine.class))).toList();
+    return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
   }
 
   /** Those for which that machine does not simply inherit the default. */

@@ -88,7 +88,9 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   private final Object afterwards = new Object();
   /** Held in a turn, and by a thread that answers in place of the sleeping loop. */
   private final ReentrantLock inTurn = new ReentrantLock();
-  /** What such a thread has met; usually null. Guarded by that lock. */
+  /** That other thread; usually null. */
+  private volatile Thread answering;
+  /** The exception with which it has failed, and which ends the loop. Guarded by the lock. */
   private Throwable failedElsewhere;
   private volatile boolean stopping;
   private volatile boolean ended;
@@ -220,7 +222,8 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
 
   /** Whether the calling thread is the loop. */
   public boolean isCurrent() {
-    return Thread.currentThread().equals(runner.thread()) || inTurn.isHeldByCurrentThread();
+    Thread current = Thread.currentThread();
+    return current.equals(runner.thread()) || current.equals(answering);
   }
 
   /** Whether the loop was told to end, or has ended. May be called on any thread. */
@@ -235,13 +238,17 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
 
   /** The current stack trace of the loop. May be called on any thread. */
   public Watchdog.Stack where() {
-    return new Watchdog.Stack(
-        Objects.requireNonNullElse(runner.thread(), Thread.currentThread()));
+    return new Watchdog.Stack(Objects.requireNonNullElse(working(), Thread.currentThread()));
+  }
+
+  private Thread working() {
+    Thread other = answering;
+    return other != null ? other : runner.thread();
   }
 
   @Override
   public Thread thread() {
-    return runner.isIdle() || ended ? null : runner.thread();
+    return runner.isIdle() || ended ? null : working();
   }
 
   @Override
@@ -321,7 +328,7 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
    * If the loop sleeps, runs the task on the calling thread and answers the callers, who so need
    * not wait for the loop to wake. The rest of the turn follows on the loop.
    *
-   * @param isPossible is asked like the task, when no turn runs
+   * @param isPossible decides whether the task runs; it may read the state of the loop
    * @return false if the task has not run
    */
   boolean tryToAnswer(BooleanSupplier isPossible, LoopTask task) {
@@ -334,15 +341,17 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
           || !isPossible.getAsBoolean()) {
         return false;
       }
+      answering = Thread.currentThread();
       task.run();
       wakeCallers = turn.answer();
     } catch (Throwable e) {
       failedElsewhere = e;
     } finally {
+      answering = null;
       inTurn.unlock();
     }
     wakeCallers.run();
-    post(() -> {});
+    post(() -> {}); // the rest of the turn; the sleeping loop has not seen new timers either
     return true;
   }
 

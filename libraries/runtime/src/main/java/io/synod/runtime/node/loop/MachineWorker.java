@@ -44,7 +44,7 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   private Run running;
   /** By the clock of the timers, which begins at 0. */
   private long begunNanos = -COLLECT_NANOS;
-  /** Null unless the requested work collects calls. Mostly a turn comes before it. */
+  /** Causes a turn that hands the collected calls over; null if none are collected. */
   private Timers.Timer collecting;
   private volatile Thread thread;
   private volatile long runs;

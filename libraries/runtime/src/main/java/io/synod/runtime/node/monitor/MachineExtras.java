@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** Keeps the last answers of {@link StateMachine.Extras}. Loop thread only, unless noted. */
 public final class MachineExtras {
@@ -25,13 +26,13 @@ public final class MachineExtras {
   private final MachineCalls calls;
   private final StateMachine machine;
   private final Snapshots snapshots;
-  private final boolean mayPreadmit;
+  private final Optional<StateMachine> admitter;
   private Optional<SnapshotInfo> askedAfter = Optional.empty();
   private boolean wasAsked;
   private LongConsumer onSize = bytes -> {};
   private volatile Answers last = Answers.NONE;
 
-  private record Answers(long heapBytes, boolean ignoresDataLimit, Preadmission preadmission) {
+  private record Answers(long heapBytes, boolean ignoresDataLimit, Predicate<byte[]> admits) {
     static final Answers NONE = new Answers(0, false, command -> false);
   }
 
@@ -52,11 +53,11 @@ public final class MachineExtras {
   /**
    * {@code machine} is that of the user, so that observers do not see it being weighed.
    *
-   * @param mayPreadmit whether the threads that submit commands may run its {@link Preadmission}
+   * @param admitter the machine whose {@link Preadmission} the threads that submit may run
    */
-  public MachineExtras(
-      MachineCalls calls, StateMachine machine, Snapshots snapshots, boolean mayPreadmit) {
-    this.mayPreadmit = mayPreadmit;
+  public MachineExtras(MachineCalls calls, StateMachine machine, Snapshots snapshots,
+      Optional<StateMachine> admitter) {
+    this.admitter = admitter;
     this.calls = calls;
     this.machine = machine;
     this.snapshots = snapshots;
@@ -72,7 +73,8 @@ public final class MachineExtras {
     calls.ask(Call.of("extras()", () -> {
       StateMachine.Extras extras = machine.extras();
       return new Answers(Math.max(0, extras.heapBytes()), extras.ignoresDataLimit(),
-          mayPreadmit && extras instanceof Preadmission own ? own : Answers.NONE.preadmission);
+          extras instanceof Preadmission own && admitter.filter(own::isFor).isPresent()
+              ? own::admitsUnchanged : Answers.NONE.admits);
     }, this::take).onFailure(thrown -> take(Answers.NONE)));
   }
 
@@ -130,7 +132,7 @@ public final class MachineExtras {
 
   /** Whether that command needs no call of {@link StateMachine#admit}. Any thread. */
   public boolean admitsUnchanged(byte[] command) {
-    return last.preadmission.admitsUnchanged(command);
+    return last.admits.test(command);
   }
 
   /** The estimate is as old as the last snapshot, so the heap must confirm it. */

@@ -116,7 +116,7 @@ public final class CallerFutures {
       return true;
     }
 
-    /** All are done before the first thread wakes, so none sees an earlier one unanswered. */
+    /** Before the first thread wakes, so that each one finds the earlier stages done. */
     @SuppressWarnings("unchecked") // add() got each value with a stage of its type
     List<CallerStage<?>> publish() {
       List<CallerStage<?>> published = new ArrayList<>(size());

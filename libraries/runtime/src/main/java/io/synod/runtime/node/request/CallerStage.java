@@ -37,7 +37,7 @@ final class CallerStage<T> extends CompletableFuture<T> {
     return sleep instanceof Asleep && getNumberOfDependents() == 1;
   }
 
-  /** From now on the stage counts as done. {@link #wake} must follow. */
+  /** From now on, whoever asks for the result completes the stage. {@link #wake} must follow. */
   void publish(T value) {
     answer = value;
   }
@@ -76,6 +76,12 @@ final class CallerStage<T> extends CompletableFuture<T> {
   }
 
   @Override
+  public boolean cancel(boolean mayInterrupt) {
+    settle();
+    return super.cancel(mayInterrupt);
+  }
+
+  @Override
   public T join() {
     block(Long.MAX_VALUE);
     return super.join();
@@ -96,15 +102,17 @@ final class CallerStage<T> extends CompletableFuture<T> {
   /** Returns the time that is left. It may return early, and leaves an interrupt as it is. */
   private long block(long nanos) {
     Thread thread = Thread.currentThread();
+    if (isDone() || sleep != null || nanos <= 0 || !wakesPromptly(thread)) {
+      return nanos;
+    }
+    whenComplete((value, failure) -> wake(() -> {})); // first, so that it is the one dependent
     Asleep asleep = new Asleep(thread);
-    if (isDone() || nanos <= 0 || !wakesPromptly(thread)
-        || !SLEEP.compareAndSet(this, null, asleep)) {
+    if (!SLEEP.compareAndSet(this, null, asleep)) {
       return nanos;
     }
     long left = nanos;
     try {
-      whenComplete((value, failure) -> wake(() -> {}));
-      while (sleep instanceof Asleep && left > 0 && !thread.isInterrupted()) {
+      while (sleep instanceof Asleep && !super.isDone() && left > 0 && !thread.isInterrupted()) {
         left = park(left);
       }
     } finally {

@@ -215,7 +215,7 @@ class EventLoopTest {
   }
 
   @Test
-  void noOtherThreadAnswersDuringATurnOrAfterTheEnd() {
+  void noOtherThreadAnswersDuringATurn() {
     CompletableFuture<Void> inTurn = new CompletableFuture<>();
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     start(() -> {
@@ -225,10 +225,8 @@ class EventLoopTest {
     inTurn.join();
     final boolean duringTurn = loop.tryToAnswer(() -> true, () -> {});
     mayEnd.complete(null);
-    stop();
 
     assertThat(duringTurn).isFalse();
-    assertThat(loop.tryToAnswer(() -> true, () -> {})).isFalse();
   }
 
   @Test

@@ -96,6 +96,21 @@ class MachineWorkerTest {
   }
 
   @Test
+  void theLoopIsAskedToLetTheThreadOfTheStateMachineEndAnAwaitedSlice() {
+    EventLoop loop = mock(EventLoop.class);
+    when(loop.timers()).thenReturn(timers);
+    when(loop.tryToAnswer(any(), any())).thenReturn(true);
+    when(work.isAwaited()).thenReturn(true);
+    var own = new MachineWorker("n1", loop, Runnable::run, Runnable::run, watchdog, Set.of(), null);
+
+    own.start(work);
+    own.endOfTurn();
+
+    verify(loop).tryToAnswer(any(), any());
+    verify(loop, never()).post(any());
+  }
+
+  @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aLoopThatWaitsForItsWorkDoesNotDependOnTheOutlet() {
     worker.start(work);
