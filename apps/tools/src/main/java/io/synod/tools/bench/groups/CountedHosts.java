@@ -1,5 +1,6 @@
 package io.synod.tools.bench.groups;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.model.NodeId;
@@ -16,10 +17,8 @@ import io.synod.tools.load.CountingMachine;
 import io.synod.tools.scenario.Run;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
@@ -29,7 +28,8 @@ final class CountedHosts {
   static final GroupSpec TWO_COPIES = GroupSpec.named("two").variant("vertical-paxos").copies(2);
 
   final HostCluster cluster;
-  private final Map<String, Queue<CountingMachine>> sinceStart = new ConcurrentHashMap<>();
+  /** By host and group. A replaced one must not count as heap of the hosts. */
+  private final Map<String, Map<GroupId, CountingMachine>> sinceStart = new ConcurrentHashMap<>();
   private final LongAdder messages = new LongAdder();
   private final Set<NodeId> silent = ConcurrentHashMap.newKeySet();
 
@@ -39,14 +39,14 @@ final class CountedHosts {
   }
 
   private void observe(HostBuilder host, Map<String, String> keys) {
-    Queue<CountingMachine> machines = new ConcurrentLinkedQueue<>();
+    Map<GroupId, CountingMachine> machines = new ConcurrentHashMap<>();
     sinceStart.put(keys.get("synod.node"), machines);
     NodeConfig config = SynodStarter.explained(
         () -> NodeConfig.resolve(ConfigurationLoader.catalog(), ConfigurationInputs.of(keys)));
     host
         .machines(group -> {
           CountingMachine machine = new CountingMachine();
-          machines.add(machine);
+          machines.put(group, machine);
           return machine;
         })
         .plugin(new CountedTransport(
@@ -77,7 +77,7 @@ final class CountedHosts {
   }
 
   long applied() {
-    return sinceStart.values().stream().flatMap(Queue::stream)
+    return sinceStart.values().stream().flatMap(machines -> machines.values().stream())
         .mapToLong(CountingMachine::commands).sum();
   }
 

@@ -28,8 +28,9 @@ final class MachineHistories {
   static final class History {
     static final int COMMANDS = 32;
 
-    private final int[] commands = new int[COMMANDS];
-    private final int[] results = new int[COMMANDS];
+    /** Null before the first command, because a host loads many replicas only to check them. */
+    private int[] commands;
+    private int[] results;
     private int known;
     private int users;
 
@@ -44,6 +45,10 @@ final class MachineHistories {
 
     /** Whether this command, at that place of a log, has had another result before. */
     synchronized boolean contradicts(int place, int command, int result) {
+      if (commands == null) {
+        commands = new int[COMMANDS];
+        results = new int[COMMANDS];
+      }
       if (place == known) {
         commands[place] = command;
         results[place] = result;
