@@ -37,7 +37,7 @@ final class CallerStage<T> extends CompletableFuture<T> {
     return sleep instanceof Asleep && getNumberOfDependents() == 1;
   }
 
-  /** From now on, whoever asks for the result completes the stage. {@link #wake} must follow. */
+  /** Stores the answer, with which {@link #settle} completes the stage. Call {@link #wake} next. */
   void publish(T value) {
     answer = value;
   }
