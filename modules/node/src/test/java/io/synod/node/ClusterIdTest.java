@@ -10,6 +10,7 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.StoreCheckMessage.RecordStart;
 import io.synod.api.message.StoreCheckMessage.SettingsEqual;
@@ -34,6 +35,7 @@ import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -215,6 +217,21 @@ class ClusterIdTest {
     found(0);
     assertOneId();
     assertThat(node("n1").cluster()).isNotEqualTo(first);
+  }
+
+  @Test
+  void twoClustersDoNotRecognizeEachOtherByTheirSuspendedMembers() {
+    List<Member> members = new ArrayList<>(founders.members());
+    members.add(Suspension.suspend(founders, Member.initial("n4", "n4:1")));
+    founders = founders.members(members);
+    format = 3;
+    found(1);
+    Message ofStranger =
+        Labeled.sentBy(new ClusterId(7), new ConfigurationActive(Era.ZERO.next(), founders));
+
+    node("n1").core.onMessage(NodeId.of("n2"), Labeled.receivedBy(ClusterId.NONE, ofStranger));
+
+    assertThat(node("n1").cluster()).isEqualTo(ClusterId.NONE);
   }
 
   @Test

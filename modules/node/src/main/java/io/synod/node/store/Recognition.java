@@ -19,6 +19,7 @@ import io.synod.api.model.LogPoint;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.log.LogDigests;
 import java.util.List;
 import java.util.Map;
@@ -134,10 +135,10 @@ final class Recognition {
 
   /** The stores that have founded this cluster, or that one of its configurations names. */
   List<Incarnation> namedStores() {
-    return Stream.concat(newStore.seenStores().values().stream(),
-            contents.configurations().eras().configurations().values().stream()
-                .flatMap(era -> era.members().stream()).map(Member::incarnation))
-        .filter(Incarnation::isStore).toList();
+    return Stream.concat(newStore.seenStores().values().stream().filter(Incarnation::isStore),
+        contents.configurations().eras().configurations().values().stream()
+            .flatMap(era -> era.members().stream())
+            .filter(Suspension::namesRealStore).map(Member::incarnation)).toList();
   }
 
   private boolean hasMet(NodeId peer, Incarnation store) {
