@@ -60,7 +60,8 @@ final class AuxiliaryVotes {
     asking = false;
     InstanceId everywhere = keepers().stream().map(this::logOf).min(InstanceId::compareTo)
         .orElse(InstanceId.NONE);
-    if (isNeeded() && acceptor.forgetVotesUpTo(everywhere)) {
+    // Later answers count the deleted votes as decided, so a checkpoint must precede them.
+    if (isNeeded() && policy.mayCompact() && acceptor.forgetVotesUpTo(everywhere)) {
       policy.compact();
     }
     check();

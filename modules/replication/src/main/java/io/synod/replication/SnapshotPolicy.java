@@ -442,9 +442,19 @@ public final class SnapshotPolicy {
     hasLeftovers = true;
   }
 
+  /** Whether {@link #compact} would persist a checkpoint at once. */
+  public boolean mayCompact() {
+    return needsNoSnapshot()
+        || mayBegin() && snapshots.refusalReason(snapshots.rewrittenBytes()).isEmpty();
+  }
+
+  private boolean needsNoSnapshot() {
+    return !isRunning() && isSaved();
+  }
+
   /** Records that no snapshot replaces, such as the votes of an auxiliary, may be deleted. */
   public void compact() {
-    if (mayBegin() && isSaved()) {
+    if (needsNoSnapshot()) {
       takenNanos = context.clock().nanos();
       installed();
     } else {

@@ -161,6 +161,20 @@ class SnapshotPolicyTest {
     assertThat(harness.dropped()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0,false,'',true", "0,true,full,true", "5,true,'',true", "5,false,'',false",
+      "5,true,full,false"})
+  void itKnowsWhetherCompactingPersistsACheckpointAtOnce(
+      long position, boolean isQuiet, String refusal, boolean persists) {
+    lastApplied = position;
+    quiet = isQuiet;
+    snapshots.refusalReason(refusal);
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    assertThat(policy.mayCompact()).isEqualTo(persists);
+    policy.compact();
+    assertThat(harness.takePersisted().contains(CHECKPOINT)).isEqualTo(persists);
+  }
+
   @Test
   void aSnapshotIsTakenWhenTheLogHasGrown() {
     SnapshotPolicy policy = policy(OFTEN);
