@@ -12,6 +12,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.ClockDrift;
 import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -129,11 +130,27 @@ final class LeaseElection implements WeakLeaderElection {
       candidates.onDeposed();
       return;
     }
+    request();
+  }
+
+  private void request() {
     RequestLease asked = new RequestLease(lease.ask(), leaseNanos, isLeader());
     toOthers(asked);
     if (grants(self) && grant.grant(self, asked)) {
       lease.granted(self, asked.number());
     }
+  }
+
+  /**
+   * The only replica grants the lease to itself, so a late timer need not cost it the leadership.
+   * In a host its timers are always late, because only messages keep them quick.
+   */
+  private boolean renewsAlone() {
+    if (!isLeader() || !members.learners().equals(List.of(self))) {
+      return false;
+    }
+    request();
+    return lease.holds(support);
   }
 
   private boolean isLeader() {
@@ -156,7 +173,7 @@ final class LeaseElection implements WeakLeaderElection {
 
   /** Computes the current leader; reads the clock at each call. */
   private void check() {
-    boolean holds = wanted() && lease.holds(support);
+    boolean holds = wanted() && (lease.holds(support) || renewsAlone());
     if (lease.open() && !wanted()) {
       release();
     }

@@ -62,6 +62,7 @@ final class HostRecovery {
   /** Runs until all is well, which returns true, or until the first violation or loss of data. */
   boolean run() {
     long deadline = world.simulator.now() + MAX;
+    lastBusy = world.simulator.now(); // the last requests at a single replica cause no message
     while (!world.hasEnded()) {
       world.groups.values().stream().filter(group -> group.entry().isPresent() && group.isDoomed())
           .forEach(group -> operator.ask(new HostChange.Delete(group.id().name(), true)));

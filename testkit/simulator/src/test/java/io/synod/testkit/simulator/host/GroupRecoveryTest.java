@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.StoreCheckMessage;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
 import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEnvironment;
@@ -187,6 +188,19 @@ class GroupRecoveryTest {
         };
       }
     };
+  }
+
+  @Test
+  void theOnlyReplicaOfAGroupKeepsItsLeaseOnLeadership() {
+    ScriptedHosts hosts = new ScriptedHosts("disk-paxos+lease", Alteration.NONE);
+    hosts.createWithOneCopy();
+    hosts.clients().finish();
+    hosts.run(3);
+    Ballot ballot = hosts.replica(0).core().orElseThrow().layers().acceptor().promised();
+    hosts.run(10);
+    assertThat(hosts.replica(0).core().orElseThrow().layers().acceptor().promised())
+        .isEqualTo(ballot);
+    assertThat(hosts.finish()).isEmpty();
   }
 
   @Test

@@ -98,6 +98,13 @@ final class ScriptedHosts implements NodeWatcher {
     create(GroupVariants.shape(variant, 4, List.of(), variant.quorumSpec()));
   }
 
+  /** For a variant with passive acceptors. */
+  void createWithOneCopy() {
+    Variant variant = world.options.variants().get(0);
+    create(GroupVariants.shape(
+        variant, 1, GroupVariants.shape(variant).passives(), variant.quorumSpec()));
+  }
+
   private void create(Shape shape) {
     GroupSpec spec = GroupSpec.named(GROUP).variant(shape.variant()).on(
         IntStream.range(0, shape.roles().size()).mapToObj(i -> host(i).name()).toList());
