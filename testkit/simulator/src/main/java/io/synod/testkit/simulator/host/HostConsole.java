@@ -3,13 +3,13 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Overview;
 import io.synod.testkit.simulator.run.operator.Patience;
+import io.synod.testkit.simulator.workload.LocalSubmitter;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
 /** How an operator sees hosts: by the overview, from which {@code /ready} is answered. */
 record HostConsole(HostWorld world, Patience time) {
@@ -73,8 +73,7 @@ record HostConsole(HostWorld world, Patience time) {
   }
 
   private static void submit(SimulatedGroup group) {
-    IntStream.range(0, group.entry().orElseThrow().founding().roles().size())
-        .forEach(group.workload().orElseThrow()::submitThrough);
+    group.submitters().forEach(LocalSubmitter::submitNow);
   }
 
   /** The groups with clients. */

@@ -252,18 +252,30 @@ final class SimulatedGroup implements ViolationReporter {
 
   /** Makes a client read under the lease at that host. */
   void leaseRead(NodeId host) {
-    workload.ifPresent(clients -> endpointAt(host).ifPresent(clients::leaseRead));
+    workload.ifPresent(
+        clients -> endpointAt(host, first.shape().roles().size()).ifPresent(clients::leaseRead));
   }
 
   /** The program that submits commands at that host. */
   Optional<LocalSubmitter> submitterAt(NodeId host) {
-    return workload.flatMap(clients -> endpointAt(host).map(clients::submitter));
+    List<LocalSubmitter> all = submitters();
+    return endpointAt(host, all.size()).map(all::get);
   }
 
-  private Optional<Integer> endpointAt(NodeId host) {
+  /** At least one for each copy that serves, also in a group that has grown or that moves. */
+  List<LocalSubmitter> submitters() {
+    return workload.map(clients -> {
+      while (clients.submitters() < serving().size()) {
+        clients.addSubmitter(new GroupEndpoint(world, this, clients.submitters()));
+      }
+      return IntStream.range(0, clients.submitters()).mapToObj(clients::submitter).toList();
+    }).orElse(List.of());
+  }
+
+  private Optional<Integer> endpointAt(NodeId host, int endpoints) {
     List<NodeId> hosts = serving().stream().map(Copy::host).toList();
     return Optional.of(hosts.size() - 1 - hosts.indexOf(host))
-        .filter(endpoint -> endpoint < first.shape().roles().size());
+        .filter(endpoint -> hosts.contains(host) && endpoint < endpoints);
   }
 
   /** The next leader reads each era from the complete one on, so their copies must stay. */

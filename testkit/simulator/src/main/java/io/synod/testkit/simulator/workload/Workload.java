@@ -97,6 +97,15 @@ public final class Workload {
     return submitters.get(node);
   }
 
+  /** Adds a program that submits only on request. The index of its node is the next free one. */
+  public void addSubmitter(Endpoint node) {
+    submitters.add(new LocalSubmitter(this, simulator, node));
+  }
+
+  public int submitters() {
+    return submitters.size();
+  }
+
   /** Further clients with that request time-out. Once in a run. */
   public Crowd crowd(int count, Duration timeout) {
     return new Crowd(this, simulator, count, timeout);
