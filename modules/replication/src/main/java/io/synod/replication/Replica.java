@@ -159,7 +159,7 @@ public final class Replica implements ReplicatedStateMachine {
         () -> node.isTimeMissing() || origin.isAwaited() || notes.areAwaited());
     machine.listen((commands, nanos) -> {
       throttle.applied(commands, nanos);
-      throttle.oweRest(reports.isAnyJoinerBehind(node.joining()) ? nanos : 0);
+      throttle.oweRest(broadcast.leading() && reports.doesAnyNeedRest(node.joining()) ? nanos : 0);
       readService.onApplied();
     });
   }

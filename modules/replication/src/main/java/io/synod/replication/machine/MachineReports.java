@@ -44,6 +44,7 @@ public final class MachineReports {
   private final Map<NodeId, Stamped<MachineReport>> heard = new TreeMap<>();
   private final Map<NodeId, Stamped<MachineReport>> told = new TreeMap<>();
   private final Map<NodeId, Stamped<MachineProgress>> progress = new TreeMap<>();
+  private final Map<NodeId, LagTrend> trends = new TreeMap<>();
   private boolean takesSnapshot;
   private boolean isLooking;
 
@@ -108,15 +109,24 @@ public final class MachineReports {
     return new MachineProgress(applied.get(), lagNanos());
   }
 
-  /** Whether one of these is no replica yet, and its state machine is behind. */
-  public boolean isAnyJoinerBehind(Collection<NodeId> wanted) {
-    return !wanted.isEmpty() && wanted.stream().anyMatch(
-        id -> !replicas.get().contains(id) && factOf(id) == Machine.BEHIND);
+  /**
+   * Whether a state machine is behind, and catches up only if the log grows more slowly. That is
+   * assumed of each node in {@code joining} that is no replica yet. Of a replica it is known if its
+   * lag stands still; so one that is slower than the others, or hangs, does not slow them down.
+   */
+  public boolean doesAnyNeedRest(Collection<NodeId> joining) {
+    return !heard.isEmpty() && heard.keySet().stream().anyMatch(id -> factOf(id) == Machine.BEHIND
+        && (replicas.get().contains(id) ? trends.containsKey(id) && trends.get(id).needsRest()
+            : joining.contains(id)));
   }
 
   public void onProgress(NodeId from, MachineProgress report) {
+    long now = context.clock().nanos();
     progress.values().removeIf(last -> age(last) > VALID_NANOS);
-    progress.put(from, new Stamped<>(report, context.clock().nanos()));
+    trends.keySet().retainAll(progress.keySet());
+    progress.put(from, new Stamped<>(report, now));
+    trends.compute(from, (peer, trend) ->
+        trend == null ? LagTrend.startingWith(report, now) : trend.with(report, now));
   }
 
   /**

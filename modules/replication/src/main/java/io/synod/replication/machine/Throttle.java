@@ -18,8 +18,9 @@ import java.util.function.LongSupplier;
  * its state machine lags. A burst reaches that share by {@link SlowStart}. A command that would
  * probably not be applied before its caller stops waiting does not enter the log.
  *
- * <p>A new member is no faster than the others, so it would never catch up under full load. While
- * it works off its backlog, the leader lets commands use only half of the state machine's time.
+ * <p>A new or returning member is no faster than the others, so it would never catch up under full
+ * load. While it works off its backlog, the leader lets commands use only half of the state
+ * machine's time.
  */
 public final class Throttle {
   /** The work that all replicas together may have in the log. */
@@ -41,7 +42,7 @@ public final class Throttle {
   /** What has entered the log, and is neither answered nor dropped. */
   private long commands;
   private long bytes;
-  /** When the state machine will have been idle for as long as it has worked for a new member. */
+  /** When the state machine will have been idle for as long as it has worked for such a member. */
   private long restsUntil;
   private OptionalLong closesAt = OptionalLong.empty();
   private Review last = new Review(0, 0, 0, 0, 0, Load.LIGHT);

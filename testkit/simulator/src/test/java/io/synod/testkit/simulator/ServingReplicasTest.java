@@ -114,6 +114,34 @@ class ServingReplicasTest {
     });
   }
 
+  @Test
+  void aReplicaCatchesUpAfterAPauseAlthoughTheLoadKeepsAllStateMachinesBusy() {
+    run("multi-paxos", 46, 0, 200, story -> {
+      keepBusy(story, 40, 40, 40);
+      hang(story, 5, 8, 3);
+      story.at(14, () -> assertThat(story.node(3).process().problem()).isPresent());
+      story.at(44, () -> assertThat(story.node(3).process().problem()).isEmpty());
+    });
+  }
+
+  @Test
+  void aReplicaThatIsSlowerDoesNotSlowDownTheOthers() {
+    run("multi-paxos", 46, 0, 200, story -> {
+      keepBusy(story, 40, 40, 60);
+      long[] before = new long[1];
+      story.at(10, () -> before[0] = story.workload.acknowledged());
+      story.at(40, () -> assertThat(story.workload.acknowledged() - before[0])
+          .as("of 750 that a state machine can apply").isGreaterThan(700));
+    });
+  }
+
+  /** Each command takes so many milliseconds at n1, n2 and n3. The callers are at n1 and n2. */
+  private static void keepBusy(Story story, int... millis) {
+    story.at(0.001, () -> IntStream.range(0, millis.length)
+        .forEach(i -> story.node(i + 1).speed().commandsTake(millis[i] * EventSimulator.MILLI)));
+    story.at(1, () -> IntStream.range(0, 30).forEach(i -> keepSubmitting(story, i % 2)));
+  }
+
   private static void keepSubmitting(Story story, int index) {
     story.workload.submitter(index).submitBeyondWindow(1, outcome -> {
       if (story.now() < 45) {
