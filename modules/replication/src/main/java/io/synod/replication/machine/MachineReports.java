@@ -116,7 +116,7 @@ public final class MachineReports {
    */
   public boolean doesAnyNeedRest(Collection<NodeId> joining) {
     return !heard.isEmpty() && heard.keySet().stream().anyMatch(id -> factOf(id) == Machine.BEHIND
-        && (replicas.get().contains(id) ? trends.containsKey(id) && trends.get(id).needsRest()
+        && (replicas.get().contains(id) ? trends.get(id) instanceof LagTrend.NeedsRest
             : joining.contains(id)));
   }
 
@@ -125,8 +125,8 @@ public final class MachineReports {
     progress.values().removeIf(last -> age(last) > VALID_NANOS);
     trends.keySet().retainAll(progress.keySet());
     progress.put(from, new Stamped<>(report, now));
-    trends.compute(from, (peer, trend) ->
-        trend == null ? LagTrend.startingWith(report, now) : trend.with(report, now));
+    trends.compute(from, (peer, trend) -> trend == null
+        ? new LagTrend.Watched(report.lagNanos(), now) : trend.with(report.lagNanos(), now));
   }
 
   /**

@@ -118,8 +118,8 @@ class ServingReplicasTest {
   void aReplicaCatchesUpAfterAPauseAlthoughTheLoadKeepsAllStateMachinesBusy() {
     run("multi-paxos", 46, 0, 200, story -> {
       keepBusy(story, 40, 40, 40);
-      hang(story, 5, 8, 3);
-      story.at(14, () -> assertThat(story.node(3).process().problem()).isPresent());
+      hang(story, 3, 6, 3);
+      story.at(9, () -> assertThat(story.node(3).process().problem()).isPresent());
       story.at(44, () -> assertThat(story.node(3).process().problem()).isEmpty());
     });
   }
