@@ -80,8 +80,8 @@ public class SynodAutoConfiguration {
   Node synodNode(
       StateMachine machine, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others, ApplicationStart start, MachineStart gate) throws Exception {
-    NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(start::health);
+      TestContexts others, ApplicationHealth own, MachineStart gate) throws Exception {
+    NodeBuilder builder = Synod.node().stateMachine(machine).applicationHealth(own::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
@@ -95,8 +95,8 @@ public class SynodAutoConfiguration {
   Host synodHost(
       GroupMachines machines, ObjectProvider<Module> bindings,
       ObjectProvider<NodeObserver> observers, ConfigurableApplicationContext application,
-      TestContexts others, ApplicationStart start, MachineStart gate) throws Exception {
-    HostBuilder builder = Synod.host().applicationHealth(start::health);
+      TestContexts others, ApplicationHealth own, MachineStart gate) throws Exception {
+    HostBuilder builder = Synod.host().applicationHealth(own::health);
     configure(application, others, builder::set, builder::tls);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
@@ -104,8 +104,8 @@ public class SynodAutoConfiguration {
   }
 
   @Bean
-  static ApplicationStart synodApplicationStart(ConfigurableApplicationContext application) {
-    return new ApplicationStart(application);
+  static ApplicationHealth synodApplicationHealth(ConfigurableApplicationContext application) {
+    return new ApplicationHealth(application);
   }
 
   @Bean

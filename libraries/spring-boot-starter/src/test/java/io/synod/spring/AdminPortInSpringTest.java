@@ -13,24 +13,33 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.support.GenericApplicationContext;
 
 @Tag("slow")
 class AdminPortInSpringTest {
@@ -39,6 +48,9 @@ class AdminPortInSpringTest {
 
   @TempDir
   private static Path keys;
+  @TempDir
+  private Path data;
+  private String plainPort;
 
   /** Each owner gets a directory of PEM files, and all trust each other. */
   @BeforeAll
@@ -94,32 +106,98 @@ class AdminPortInSpringTest {
     }
   }
 
+  private SpringApplicationBuilder withPlainPort(boolean isHost) throws IOException {
+    plainPort = "127.0.0.1:" + freePort();
+    return new SpringApplicationBuilder(
+        isHost ? HostInSpringTest.WithMachines.class : SynodAutoConfigurationTest.Application.class)
+        .web(WebApplicationType.NONE)
+        .properties("spring.config.name=none", "synod.node=n1", "synod.members=n1@127.0.0.1:1",
+            "synod.transport=local", "synod.data=" + data, "synod.admin.listen=" + plainPort);
+  }
+
+  private void awaitAnswer(String path, int status, String text) {
+    HttpClient client = HttpClient.newHttpClient();
+    HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + plainPort + path)).build();
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+      assertThat(answer.body()).contains(text);
+      assertThat(answer.statusCode()).isEqualTo(status);
+    });
+  }
+
+  private static <T> ApplicationContextInitializer<GenericApplicationContext> bean(
+      Class<T> type, Function<GenericApplicationContext, T> make) {
+    return context -> context.registerBean(type, () -> make.apply(context));
+  }
+
   @ParameterizedTest(name = "host: {0}")
   @ValueSource(booleans = {false, true})
-  void theProcessIsNotReadyBeforeItsApplicationHasStarted(boolean isHost, @TempDir Path data)
-      throws Exception {
-    String address = "127.0.0.1:" + freePort();
-    Callable<String> ready = () -> HttpClient.newHttpClient().send(
-        HttpRequest.newBuilder(URI.create("http://" + address + "/ready")).build(),
-        HttpResponse.BodyHandlers.ofString()).body();
-    ApplicationListener<ApplicationEvent> beforeRunners = event -> {
-      if (event instanceof ApplicationStartedEvent) {
-        await().until(ready, answer -> answer.contains("the application is still starting"));
+  void theProcessIsNotReadyBeforeAllItsBeansExist(boolean isHost) throws Exception {
+    withPlainPort(isHost).initializers(bean(SmartInitializingSingleton.class, context -> () -> {
+      try (GenericApplicationContext child = new GenericApplicationContext(context)) {
+        child.refresh();
+      }
+      awaitAnswer("/ready", 503, "the application is still starting");
+    })).run().close();
+  }
+
+  @ParameterizedTest(name = "host: {0}")
+  @ValueSource(booleans = {false, true})
+  void theProcessIsReadyWhileARunnerWorks(boolean isHost) throws Exception {
+    withPlainPort(isHost).initializers(bean(ApplicationRunner.class,
+        context -> arguments -> awaitAnswer("/ready", 200, "true"))).run().close();
+  }
+
+  @Test
+  void theProcessIsReadyWhileAListenerOfTheStartWorks() throws Exception {
+    ApplicationListener<ApplicationEvent> working = event -> {
+      if (event instanceof ContextRefreshedEvent) {
+        awaitAnswer("/ready", 200, "true");
       }
     };
-    try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
-        isHost ? HostInSpringTest.WithMachines.class : SynodAutoConfigurationTest.Application.class)
-        .web(WebApplicationType.NONE).listeners(beforeRunners)
-        .properties("spring.config.name=none", "synod.node=n1", "synod.members=n1@127.0.0.1:1",
-            "synod.transport=local", "synod.data=" + data, "synod.admin.listen=" + address).run()) {
-      await().until(ready, answer -> application.isRunning() && answer.contains("true"));
+    withPlainPort(false).listeners(working).run().close();
+  }
+
+  @ParameterizedTest(name = "host: {0}")
+  @ValueSource(booleans = {false, true})
+  void theProcessIsNotReadyWhileItsApplicationRefusesTraffic(boolean isHost) throws Exception {
+    try (ConfigurableApplicationContext application = withPlainPort(isHost).run()) {
+      AvailabilityChangeEvent.publish(application, ReadinessState.REFUSING_TRAFFIC);
+      awaitAnswer("/ready", 503, "REFUSING_TRAFFIC");
+      awaitAnswer("/live", 200, "");
+
+      AvailabilityChangeEvent.publish(application, ReadinessState.ACCEPTING_TRAFFIC);
+      awaitAnswer("/ready", 200, "true");
+    }
+  }
+
+  @Test
+  void aBeanThatRefusesTrafficMakesReadinessWaitForTheRunners() throws Exception {
+    try (ConfigurableApplicationContext application = withPlainPort(false)
+        .initializers(bean(ApplicationRunner.class, context -> {
+          AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+          return arguments -> awaitAnswer("/ready", 503, "REFUSING_TRAFFIC");
+        })).run()) {
+      assertThat(application.isRunning()).isTrue();
+      awaitAnswer("/ready", 200, "true");
+    }
+  }
+
+  @Test
+  void aBrokenApplicationIsAWarningAndFailsNoProbe() throws Exception {
+    try (ConfigurableApplicationContext application = withPlainPort(false).run()) {
+      AvailabilityChangeEvent.publish(application, LivenessState.BROKEN);
+
+      awaitAnswer("/status", 200, "liveness state BROKEN");
+      awaitAnswer("/live", 200, "");
+      awaitAnswer("/ready", 200, "true");
     }
   }
 
   @ParameterizedTest(name = "host: {0}, bundle: {1}")
   @CsvSource({"false, false", "false, true", "true, true"})
-  void thePortHasTheCertificateOfTheNodeAndChecksRoles(
-      boolean isHost, boolean hasBundle, @TempDir Path data) throws Exception {
+  void thePortHasTheCertificateOfTheNodeAndChecksRoles(boolean isHost, boolean hasBundle)
+      throws Exception {
     try (ConfigurableApplicationContext application = new SpringApplicationBuilder(
         isHost ? HostInSpringTest.WithMachines.class : SynodAutoConfigurationTest.Application.class)
         .web(WebApplicationType.NONE).properties(bundles())
