@@ -1,7 +1,7 @@
 package io.synod.runtime.master;
 
 import io.synod.api.transport.PeerAddress;
-import io.synod.security.NetworkNames;
+import io.synod.security.RecentAddresses;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -67,15 +67,16 @@ public final class RespClient implements AutoCloseable {
 
   /** A name may have several addresses, and the server need not listen on all of them. */
   private static Socket connect(PeerAddress server, int millis) throws IOException {
-    InetAddress[] addresses = NetworkNames.recent(InetAddress::getAllByName, server.host());
+    List<InetAddress> addresses =
+        RecentAddresses.of(server.host(), host -> List.of(InetAddress.getAllByName(host)));
     for (int i = 0; ; i++) {
       Socket socket = new Socket();
       try {
-        socket.connect(new InetSocketAddress(addresses[i], server.port()), millis);
+        socket.connect(new InetSocketAddress(addresses.get(i), server.port()), millis);
         return socket;
       } catch (IOException e) {
         socket.close();
-        if (i == addresses.length - 1) {
+        if (i == addresses.size() - 1) {
           throw e;
         }
       }

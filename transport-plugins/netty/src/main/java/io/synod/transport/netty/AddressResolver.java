@@ -3,7 +3,7 @@ package io.synod.transport.netty;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.transport.PeerAddress;
-import io.synod.security.NetworkNames;
+import io.synod.security.RecentAddresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -94,8 +94,10 @@ final class AddressResolver implements AutoCloseable {
   }
 
   private List<InetSocketAddress> current(PeerAddress address) throws UnknownHostException {
-    return NetworkNames.recent(
-        host -> names.addressesOf(new PeerAddress(host, address.port())), address.host());
+    return RecentAddresses.of(address.host(),
+            host -> names.addressesOf(new PeerAddress(host, address.port())).stream()
+                .map(InetSocketAddress::getAddress).toList())
+        .stream().map(each -> new InetSocketAddress(each, address.port())).toList();
   }
 
   @Override
