@@ -38,6 +38,9 @@ public final class StoreGuard implements AutoCloseable {
   /** Long enough for an alert. */
   private static final int WARNING_SECONDS = 900;
 
+  /** A process that is about to be refused also holds the lock, but only for a moment. */
+  private static final int CHECKS_FOR_SECOND_OWNER = 3;
+
   /** It holds at most this part of the descriptors, and half as many outside the journal. */
   private static final int PART = 8;
   private static final long MARGIN_BYTES = 256L << 20;
@@ -48,6 +51,9 @@ public final class StoreGuard implements AutoCloseable {
     void announce();
 
     boolean isIntact() throws IOException;
+
+    /** Whether another process held the lock at the last call of {@link #isIntact}. */
+    boolean isContested();
 
     /** Fails if the directory belongs to somebody else by now. */
     void renew() throws IOException;
@@ -74,6 +80,8 @@ public final class StoreGuard implements AutoCloseable {
   private volatile boolean running;
   private volatile Optional<Path> lastRepair = Optional.empty();
   private volatile Optional<String> loss = Optional.empty();
+  private volatile Optional<String> secondOwner = Optional.empty();
+  private int contestedChecks;
 
   private StoreGuard(Disk disk, Path store, Claim claim) {
     this.disk = disk;
@@ -257,7 +265,7 @@ public final class StoreGuard implements AutoCloseable {
 
   /** What an operator must know, as of the last check. Does not block. */
   public Optional<String> warning() {
-    return loss.or(this::recentRepair);
+    return secondOwner.or(() -> loss).or(this::recentRepair);
   }
 
   /** Whether the last check has found a file that it cannot write again. Does not block. */
@@ -300,6 +308,18 @@ public final class StoreGuard implements AutoCloseable {
     Optional<String> now = losses.stream().findFirst();
     now.filter(any -> loss.isEmpty()).ifPresent(LOG::error);
     loss = now;
+    noticeSecondOwner();
+  }
+
+  /** The warning stays, because only a start shows what the other process has done to the files. */
+  private void noticeSecondOwner() {
+    contestedChecks = claim.isContested() ? contestedChecks + 1 : 0;
+    if (contestedChecks == CHECKS_FOR_SECOND_OWNER) {
+      secondOwner = Optional.of("another process has locked the data directory " + store
+          + ", probably a second node with the same volume. Stop that process. It may have damaged"
+          + " the files, so take a backup now, and see 'A second owner' in docs/repair.md");
+      secondOwner.ifPresent(LOG::error);
+    }
   }
 
   private void attempt(Path path, List<String> losses, Part part) {

@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>POSIX drops the lock silently when any code of this process closes that file, for example
  * after reading it. So the file of a running store also names the {@link LockOwner}, and that store
- * takes the lock again at each check, for processes that cannot see this one.
+ * takes the lock again at each check, for processes that cannot see this one. If such a process has
+ * been quicker, the guard of the store warns.
  */
 public final class DirectoryLock implements AutoCloseable {
   /**
@@ -39,6 +39,7 @@ public final class DirectoryLock implements AutoCloseable {
   private final Path directory;
   private volatile FileChannel channel;
   private volatile Optional<Object> lockedFile;
+  private volatile boolean contested;
   private List<FileLock> parts;
   private boolean namesOwner;
 
@@ -102,14 +103,23 @@ public final class DirectoryLock implements AutoCloseable {
     namesOwner = true;
   }
 
-  /** A process that is about to be refused may hold a part just now; the next check gets it. */
+  /** If another process holds a part, a later call gets it. */
   private synchronized void holdAgain() throws IOException {
+    boolean missed = false;
     for (int i = 0; i < parts.size(); i++) {
       FileLock part = parts.get(i);
       part.release();
-      parts.set(i, Objects.requireNonNullElse(
-          channel.tryLock(part.position(), part.size(), false), part));
+      FileLock again = channel.tryLock(part.position(), part.size(), false);
+      if (again == null) {
+        missed = true;
+      } else {
+        parts.set(i, again);
+      }
     }
+    if (contested && !missed) {
+      nameOwner(); // the other process may have written its own id
+    }
+    contested = missed;
   }
 
   private Optional<Object> presentFile() throws IOException {
@@ -131,6 +141,11 @@ public final class DirectoryLock implements AutoCloseable {
         }
         holdAgain();
         return true;
+      }
+
+      @Override
+      public boolean isContested() {
+        return contested;
       }
 
       @Override
@@ -157,6 +172,7 @@ public final class DirectoryLock implements AutoCloseable {
       lockedFile = presentFile();
       needless = channel;
       channel = next;
+      contested = false;
       nameOwner();
     } finally {
       needless.close();

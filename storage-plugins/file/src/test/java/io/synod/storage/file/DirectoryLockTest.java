@@ -8,6 +8,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.OsDisk;
 import io.synod.files.StoreGuard;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -44,12 +46,44 @@ class DirectoryLockTest {
     }
   }
 
-  private String complaintOfSecond(String... more) throws Exception {
+  /** Another process that cannot see this one, as in a container. It ends with its input. */
+  static final class Stranger {
+    private Stranger() {}
+
+    public static void main(String[] arguments) throws IOException {
+      Path lock = Path.of(arguments[0], "lock");
+      try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+        file.truncate(0);
+        System.out.println(file.tryLock() == null ? "refused" : "locked");
+        System.in.transferTo(System.out);
+      }
+    }
+  }
+
+  private Process start(Class<?> program, String... more) throws IOException {
     List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
         "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-        Second.class.getName(), directory.toString()));
+        program.getName(), directory.toString()));
     command.addAll(List.of(more));
-    Process second = new ProcessBuilder(command).redirectErrorStream(true).start();
+    return new ProcessBuilder(command).redirectErrorStream(true).start();
+  }
+
+  /** Drops the lock, and lets the guard check so many times while a stranger holds it. */
+  private void checkBesideStranger(StoreGuard guard, int checks) throws Exception {
+    readLockFile();
+    Process stranger = start(Stranger.class);
+    try (BufferedReader said = stranger.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(said.lines().filter(line -> line.matches("refused|locked")).findFirst())
+          .contains("locked");
+      IntStream.range(0, checks).forEach(each -> guard.check());
+    } finally {
+      stranger.destroyForcibly().waitFor();
+    }
+    guard.check();
+  }
+
+  private String complaintOfSecond(String... more) throws Exception {
+    Process second = start(Second.class, more);
     String said = new String(second.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return second.waitFor() == 0 ? "" : said;
   }
@@ -79,6 +113,43 @@ class DirectoryLockTest {
 
       assertThat(complaintOfSecond("plain")).contains("it is in use");
       assertThat(guard.warning()).isEmpty();
+    }
+  }
+
+  @Test
+  void aSecondOwnerCausesALastingWarningAndStopsNothing() throws Exception {
+    try (Storage storage = Stores.open(new OsDisk(), directory)) {
+      StoreGuard guard = StoreGuard.of(storage).orElseThrow();
+      guard.start();
+      checkBesideStranger(guard, 3);
+
+      assertThat(guard.warning()).get().asString()
+          .contains("another process has locked", directory.toString());
+      assertThat(guard.isDamaged()).isFalse();
+    }
+  }
+
+  @Test
+  void processesThatHoldTheLockBrieflyCauseNoWarning() throws Exception {
+    try (Storage storage = Stores.open(new OsDisk(), directory)) {
+      StoreGuard guard = StoreGuard.of(storage).orElseThrow();
+      guard.start();
+      checkBesideStranger(guard, 2);
+      checkBesideStranger(guard, 2);
+
+      assertThat(guard.warning()).isEmpty();
+    }
+  }
+
+  @Test
+  void aStoreThatGetsItsLockBackNamesItsProcessAgain() throws Exception {
+    try (Storage storage = Stores.open(new OsDisk(), directory)) {
+      StoreGuard guard = StoreGuard.of(storage).orElseThrow();
+      guard.start();
+      checkBesideStranger(guard, 1);
+      readLockFile();
+
+      assertThat(complaintOfSecond()).contains("is in use by a running node");
     }
   }
 
