@@ -81,6 +81,8 @@ spec:
     metadata:
       labels: {app: synod}
     spec:
+      # The default of 30 s is too short: a node may need 40 s to close, after the rest of its application.
+      terminationGracePeriodSeconds: 90
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

@@ -82,6 +82,7 @@ class InstallationPageTest extends PageTest {
         .contains("ready node=n1").doesNotContain("Failed with result");
 
     aBusyPortDelaysTheStartAndDataMayBeAnywhere(redis);
+    aClockThatIsNeverSetOnlyDelaysTheStart(redis);
 
     shell.run(MACHINE + "apt purge --yes synod");
     shell.run("! " + MACHINE + "systemctl is-active synod");
@@ -99,6 +100,23 @@ class InstallationPageTest extends PageTest {
     shell.run(MACHINE + "systemctl stop other");
     shell.runUntil(
         redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
+  }
+
+  /** {@code systemd-time-wait-sync} does not run in containers, so a unit like it stands in. */
+  private void aClockThatIsNeverSetOnlyDelaysTheStart(String redis) {
+    assertThat(DocumentedCommands.below("docs/installation.md", "## Run it as a service", "ini"))
+        .filteredOn(line -> line.contains("time-sync") && !line.startsWith("#")).singleElement()
+        .isIn(shell.run(MACHINE + "systemctl cat synod").lines().toList());
+    shell.run(List.of(MACHINE + "systemctl stop synod",
+        MACHINE + "sed -i 's/timeout 60/timeout 3/' /lib/systemd/system/synod.service",
+        MACHINE + "systemctl daemon-reload",
+        MACHINE + "systemctl stop time-sync.target",
+        MACHINE + "systemd-run --no-block --unit clock -p Type=oneshot -p Wants=time-sync.target"
+            + " -p Before=time-sync.target sleep infinity",
+        "SECONDS=0; " + MACHINE + "timeout 60 systemctl start synod && ((SECONDS >= 3))"));
+    shell.runUntil(
+        redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
+    assertThat(shell.run(MACHINE + "systemctl list-jobs")).contains("time-sync.target");
   }
 
   @Test

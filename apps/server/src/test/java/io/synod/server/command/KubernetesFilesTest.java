@@ -53,6 +53,16 @@ class KubernetesFilesTest {
   }
 
   @Test
+  void podsAndContainersGetTheTimeThatAShutdownMayTake() throws IOException {
+    int needed = Integer.parseInt(
+        find(Path.of("../../docs/user-code.md"), "(\\d+) seconds for a shutdown"));
+    assertThat(find(MANIFEST, "terminationGracePeriodSeconds: (\\d+)"))
+        .asInt().isGreaterThanOrEqualTo(needed);
+    assertThat(find(Path.of("../../docs/redis.md"), "podman run .*--stop-timeout (\\d+)"))
+        .asInt().isGreaterThanOrEqualTo(needed);
+  }
+
+  @Test
   void theMemoryHoldsTheDataAndLeavesRoomForRocksDb() throws IOException {
     long limit = Long.parseLong(find(MANIFEST, "limits: \\{memory: (\\d+)Gi}")) << 30;
     long heap = Long.parseLong(find(MANIFEST, "-Xmx(\\d+)g")) << 30;
