@@ -107,8 +107,9 @@ class OperatorPagesTest extends PageTest {
     startClusterWithData("");
     assertDataAt(3);
     List.of("n1", "n2", "n3").forEach(this::kill);
-    shell.run(Section.LOST_MAJORITY.commands("n3-2$", "$0; test \\$? = 1"));
-    start("n3", "-D synod.cluster=orders-2 -D synod.data=data/n3-2"
+    shell.run(Section.LOST_MAJORITY.commands(
+        " --jar \\S+ --machine \\S+", "", "n3-2$", "$0; test \\$? = 1"));
+    start("n3", "-D synod.cluster=shop-2 -D synod.data=data/n3-2"
         + " -D synod.members=n3@127.0.0.1:7373");
     assertDataAt(3);
   }

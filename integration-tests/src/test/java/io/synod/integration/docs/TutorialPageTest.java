@@ -6,6 +6,7 @@ import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,22 @@ class TutorialPageTest extends PageTest {
     shell.run("start n3; start n4");
     shell.runUntil(acceptors, "3 vote");
     shell.run(Section.TUTORIAL_END.commands());
+    theShopSurvivesALostMajority();
+  }
+
+  /** n1 has been down since step 6, so it still has the files of the default variant. */
+  private void theShopSurvivesALostMajority() {
+    shell.write("shop.properties", Section.TUTORIAL_NODES.code("properties"));
+    String printed = shell.run(
+        Section.LOST_MAJORITY.commands("n3-2$", "$0; test \\$? = 1", "n3", "n1"));
+    List<String> keys = printed.lines().filter(line -> line.matches(" *synod\\.\\S+ = .*")).toList();
+    shell.write("n1.properties", Stream.concat(
+        Stream.of("synod.node = n1", "synod.admin.listen = 127.0.0.1:8371"), keys.stream())
+        .distinct().toList());
+    shell.run(List.of("start n1; ready n1",
+        "sed -i 's/\"shop\"/\"shop-2\"/' src/main/java/ShopClient.java",
+        "javac -cp \"$CP\" -d target/classes src/main/java/ShopClient.java"));
+    assertThat(shell.run("shop stock bolt")).contains("bolt: 9 in stock");
   }
 
   private void saveClass(String name, String heading) {
