@@ -20,8 +20,9 @@ import picocli.CommandLine.ScopeType;
 final class CommandReference {
   /** An option that so many commands declare in the same words is described once. */
   private static final int SHARED_BY = 3;
-  /** Demonstrations and benchmarks, whose many options the page only names. */
-  private static final Set<String> BRIEF = Set.of("demo", "play", "bench", "figures", "compare");
+  /** The development tools, whose many options the page only names. */
+  private static final Set<String> BRIEF =
+      Set.of("demo", "play", "bench", "figures", "compare", "sim", "torture");
   private static final Pattern EXIT_CODES =
       Pattern.compile("(?i)\\bExit(?: codes?:?|s with) (.+?)(?:\\.(?: |$)|$)");
   /** Many options repeat these words; the page has them once. */
