@@ -53,7 +53,8 @@ class TutorialPageTest extends PageTest {
     shell.write("shop.properties", Section.TUTORIAL_NODES.code("properties"));
     String printed = shell.run(
         Section.LOST_MAJORITY.commands("n3-2$", "$0; test \\$? = 1", "n3", "n1"));
-    List<String> keys = printed.lines().filter(line -> line.matches(" *synod\\.\\S+ = .*")).toList();
+    List<String> keys =
+        printed.lines().filter(line -> line.matches(" *synod\\.\\S+ = .*")).toList();
     shell.write("n1.properties", Stream.concat(
         Stream.of("synod.node = n1", "synod.admin.listen = 127.0.0.1:8371"), keys.stream())
         .distinct().toList());

@@ -3,18 +3,19 @@ package io.synod.storage.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.OsDisk;
 import io.synod.files.StoreGuard;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -53,9 +54,9 @@ class DirectoryLockTest {
     public static void main(String[] arguments) throws IOException {
       Path lock = Path.of(arguments[0], "lock");
       try (FileChannel file = FileChannel.open(lock, StandardOpenOption.WRITE)) {
-        file.truncate(0);
-        System.out.println(file.tryLock() == null ? "refused" : "locked");
-        System.in.transferTo(System.out);
+        file.lock();
+        file.truncate(0); // shows the test that it has the lock
+        System.in.readAllBytes();
       }
     }
   }
@@ -72,9 +73,8 @@ class DirectoryLockTest {
   private void checkBesideStranger(StoreGuard guard, int checks) throws Exception {
     readLockFile();
     Process stranger = start(Stranger.class);
-    try (BufferedReader said = stranger.inputReader(StandardCharsets.UTF_8)) {
-      assertThat(said.lines().filter(line -> line.matches("refused|locked")).findFirst())
-          .contains("locked");
+    try {
+      await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(directory.resolve("lock")) == 0);
       IntStream.range(0, checks).forEach(each -> guard.check());
     } finally {
       stranger.destroyForcibly().waitFor();
