@@ -28,6 +28,8 @@ final class BoundaryRules {
       Pattern.compile("(?s)/\\*\\*(.*?)\\*/\\s*(@MayGrow\\b)?|(@MayGrow\\b)");
   private static final Pattern GROWTH =
       Pattern.compile("Later[\\s*]+releases[\\s*]+may[\\s*]+add[\\s*]+(kinds|components)\\.");
+  private static final Pattern INTERNAL = Pattern.compile("@Internal\\b");
+  private static final Pattern TOLD_INTERNAL = Pattern.compile("@hidden\\b|@param \\w+ internal:");
 
   private final PublishedTypes types;
   private final Map<String, List<Class<?>>> bySimpleName;
@@ -107,6 +109,21 @@ final class BoundaryRules {
     return named;
   }
 
+  /** The annotation decides; the tag or the word tells the reader of the Javadoc. */
+  static List<String> javadocHidesInternalMembers(List<SourceFile> files) {
+    List<String> found = new ArrayList<>();
+    for (SourceFile file : files) {
+      if (file.isMainJava() && !file.name().equals("package-info.java")
+          && (file.text().contains("@Internal") || TOLD_INTERNAL.matcher(file.text()).find())
+          && INTERNAL.matcher(JavaText.codeOnly(file.text())).results().count()
+              != TOLD_INTERNAL.matcher(file.text()).results().count()) {
+        found.add(file.path() + ": give each @Internal member the Javadoc tag @hidden, or a"
+            + " component '@param name internal:', and no other member");
+      }
+    }
+    return found;
+  }
+
   /** The annotation decides; the sentence tells the reader of the Javadoc. */
   static List<String> javadocSaysWhatMayGrow(List<SourceFile> files) {
     List<String> found = new ArrayList<>();
@@ -132,6 +149,9 @@ final class BoundaryRules {
 
   private static String internal(Class<?> type) {
     Class<?> outer = type.getNestHost();
+    if (type.isAnnotationPresent(Internal.class)) {
+      return "the internal type " + type.getName() + ": do without it, or remove its @Internal";
+    }
     String entry = outer.isAnnotationPresent(Deprecated.class)
         ? "\"" + outer.getSimpleName() + "\" to @Internal(exceptDeprecated = ...)"
         : outer.getSimpleName() + ".class to @Internal(except = ...)";

@@ -103,6 +103,18 @@ class BoundaryTest {
   }
 
   @Test
+  void javadocHidesInternalMembers() {
+    assertThat(BoundaryRules.javadocHidesInternalMembers(files)).isEmpty();
+    assertThat(BoundaryRules.javadocHidesInternalMembers(List.of(
+        source("Both", "/** @param x internal: a */ record A(@Internal int x) {\n"
+            + "/** @hidden */ @Internal A {} }"),
+        source("Mark", "class A { /** Any. */ @Internal int x; }"),
+        source("Text", "class A { /** @hidden */ int x; }"))))
+        .extracting(found -> found.replaceAll(".*/(\\w+)\\.java:.*", "$1"))
+        .containsExactly("Mark", "Text");
+  }
+
+  @Test
   void everyJarCanHaveJavadoc() {
     assertThat(BoundaryRules.everyJarCanHaveJavadoc(files)).isEmpty();
     assertThat(BoundaryRules.everyJarCanHaveJavadoc(List.of(

@@ -1,7 +1,7 @@
 package io.synod.rules;
 
 /** Java source with its comments and the insides of its literals blanked, line by line in place. */
-final class JavaText {
+public final class JavaText {
   private final String source;
   private final StringBuilder code;
   private int at;
@@ -11,7 +11,7 @@ final class JavaText {
     this.code = new StringBuilder(source.length());
   }
 
-  static String codeOnly(String source) {
+  public static String codeOnly(String source) {
     JavaText text = new JavaText(source);
     while (text.at < source.length()) {
       text.step();

@@ -60,9 +60,10 @@ public record PublishedTypes(List<Class<?>> all) {
     return all.stream().filter(PublishedTypes::isStable).toList();
   }
 
-  /** Whether the type is public or protected, and is stable or nested in a stable type. */
+  /** Whether the type is public or protected, and is stable or an unmarked part of a stable one. */
   static boolean isStable(Class<?> type) {
-    if ((type.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) == 0) {
+    if ((type.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) == 0
+        || type.isAnnotationPresent(Internal.class)) {
       return false;
     } else if (type.getDeclaringClass() != null) {
       return isStable(type.getDeclaringClass());

@@ -1,5 +1,6 @@
 package io.synod.api.host;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.List;
@@ -19,13 +20,18 @@ import java.util.Optional;
  * @param moving whether a move or a {@link HostChange.Configure} is not complete yet
  * @param restarting the host whose replica is the next to restart with other keys; send it no new
  *     requests if another host serves
- * @param placement who chooses {@code hosts}
+ * @param placement internal: who chooses {@code hosts}
  */
 @MayGrow
 public record GroupInfo(
     GroupId id, String variant, List<NodeId> hosts, List<NodeId> leaving, NodeId preferredLeader,
-    boolean moving, Optional<NodeId> restarting, GroupPlacement placement) {
-  /** Copies the lists. */
+    boolean moving, Optional<NodeId> restarting, @Internal GroupPlacement placement) {
+  /**
+   * Copies the lists.
+   *
+   * @hidden
+   */
+  @Internal
   public GroupInfo {
     hosts = List.copyOf(hosts);
     leaving = List.copyOf(leaving);

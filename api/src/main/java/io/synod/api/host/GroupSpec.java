@@ -1,5 +1,6 @@
 package io.synod.api.host;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.List;
@@ -25,7 +26,12 @@ public record GroupSpec(String name, String variant, int copies, List<NodeId> ho
   /** The largest number of copies, and of passive acceptors. */
   public static final int MAX_COPIES = 9;
 
-  /** Refuses wrong values with an IllegalArgumentException. */
+  /**
+   * Refuses wrong values with an IllegalArgumentException.
+   *
+   * @hidden
+   */
+  @Internal
   public GroupSpec {
     Objects.requireNonNull(variant, "variant");
     Objects.requireNonNull(placement, "placement");
@@ -46,7 +52,7 @@ public record GroupSpec(String name, String variant, int copies, List<NodeId> ho
     }
   }
 
-  /** With {@link GroupPlacement#AUTOMATIC}. */
+  /** With {@link GroupPlacement#AUTOMATIC}. Wrong values cause an IllegalArgumentException. */
   public GroupSpec(
       String name, String variant, int copies, List<NodeId> hosts, List<String> passives) {
     this(name, variant, copies, hosts, passives, GroupPlacement.AUTOMATIC);

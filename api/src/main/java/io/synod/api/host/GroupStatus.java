@@ -1,5 +1,6 @@
 package io.synod.api.host;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.Collections;
@@ -23,17 +24,23 @@ import java.util.TreeMap;
  *     as working. Empty if that is not known, as while the members change
  * @param needs the hosts that should not be stopped now, because the group might then stop serving.
  *     All that have a copy if it is unavailable, or if its voters are not known
- * @param unchecked the hosts that have unloaded their copy, and have yet to check that it still
- *     starts, as after a restart. Such a copy counts as serving, but not as one to rely on: the
- *     group is not healthy, and {@code tolerates} and {@code needs} leave the copy out
- * @param needsIfChecked what {@code needs} would be if all unchecked copies passed their checks
+ * @param unchecked internal: the hosts that have unloaded their copy, and have yet to check that it
+ *     still starts, as after a restart. Such a copy counts as serving, but not as one to rely on:
+ *     the group is not healthy, and {@code tolerates} and {@code needs} leave the copy out
+ * @param needsIfChecked internal: what {@code needs} would be if all unchecked copies passed their
+ *     checks
  */
 @MayGrow
 public record GroupStatus(
     GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
     List<String> problems, Map<String, String> keys, OptionalInt tolerates, List<NodeId> needs,
-    List<NodeId> unchecked, List<NodeId> needsIfChecked) {
-  /** Copies the collections. */
+    @Internal List<NodeId> unchecked, @Internal List<NodeId> needsIfChecked) {
+  /**
+   * Copies the collections.
+   *
+   * @hidden
+   */
+  @Internal
   public GroupStatus {
     problems = List.copyOf(problems);
     needs = List.copyOf(needs);

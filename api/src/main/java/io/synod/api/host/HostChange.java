@@ -1,5 +1,6 @@
 package io.synod.api.host;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.StateMachine;
@@ -52,7 +53,12 @@ public sealed interface HostChange {
    */
   record RemoveReplica(String group, NodeId host) implements HostChange {}
 
-  /** Says who chooses the hosts of a group from now on. It is no longer pinned. */
+  /**
+   * Says who chooses the hosts of a group from now on. It is no longer pinned.
+   *
+   * @hidden
+   */
+  @Internal
   record SetPlacement(String group, GroupPlacement placement) implements HostChange {
     /** Refuses null. */
     public SetPlacement {

@@ -1,5 +1,6 @@
 package io.synod.api.host;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
@@ -21,13 +22,14 @@ import java.util.stream.Stream;
  *     joined the master, has space, and its replicas have caught up and vote. New replicas do not
  *     count, nor do those of a group that is broken at all its hosts
  * @param warnings what needs an operator although the asked host works, each with the next step
- * @param stoppedByZone for each zone, how many groups would not serve if its hosts were lost now.
- *     That of the master counts as one. Empty if no host has a zone
+ * @param stoppedByZone internal: for each zone, how many groups would not serve if its hosts were
+ *     lost now. That of the master counts as one. Empty if no host has a zone
  */
 @MayGrow
 public record Overview(
     List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
-    List<String> problems, List<String> warnings, SortedMap<String, Integer> stoppedByZone) {
+    List<String> problems, List<String> warnings,
+    @Internal SortedMap<String, Integer> stoppedByZone) {
   /** A host that needs longer for an overview is stuck: it does not wait so long for others. */
   public static final long ANSWER_SECONDS = 8;
 
@@ -43,7 +45,12 @@ public record Overview(
     this(hosts, groups, master, problems, warnings, new TreeMap<>());
   }
 
-  /** Copies the lists. */
+  /**
+   * Copies the lists.
+   *
+   * @hidden
+   */
+  @Internal
   public Overview {
     hosts = List.copyOf(hosts);
     groups = List.copyOf(groups);

@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -15,13 +16,18 @@ public sealed interface ChangeOutcome {
    *
    * <p>Later releases may add components.
    *
-   * @param warnings effects that were perhaps not wanted, such as other quorums among the members
-   *     that stay
+   * @param warnings internal: effects that were perhaps not wanted, such as other quorums among the
+   *     members that stay
    */
   @MayGrow
   record Active(Era era, Configuration configuration, List<NodeId> safeToStop,
-      List<String> warnings) implements ChangeOutcome {
-    /** Copies the lists. */
+      @Internal List<String> warnings) implements ChangeOutcome {
+    /**
+     * Copies the lists.
+     *
+     * @hidden
+     */
+    @Internal
     public Active {
       safeToStop = List.copyOf(safeToStop);
       warnings = List.copyOf(warnings);
@@ -52,6 +58,14 @@ public sealed interface ChangeOutcome {
       /** It is impossible, was cancelled, or names another era. Asking again does not help. */
       FINAL
     }
+
+    /**
+     * A refusal of any kind.
+     *
+     * @hidden
+     */
+    @Internal
+    public Refused {}
 
     /** A final refusal. */
     public Refused(String reason) {

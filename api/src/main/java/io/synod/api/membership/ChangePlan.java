@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -44,16 +45,21 @@ public record ChangePlan(
    *     full or hanging disk; they count as failed
    * @param smallestLoss a smallest set of members whose failure stops progress
    * @param confirming the witnesses with which a node can continue after a restart
-   * @param sites what the loss of each {@linkplain io.synod.api.model.Member#site site} would mean,
-   *     in addition to the silent members. Sites such as {@code eu/a} are listed with their region
-   *     {@code eu}. Empty if the acceptors have no sites
+   * @param sites internal: what the loss of each {@linkplain io.synod.api.model.Member#site site}
+   *     would mean, in addition to the silent members. Sites such as {@code eu/a} are listed with
+   *     their region {@code eu}. Empty if the acceptors have no sites
    */
   @MayGrow
   public record FaultTolerance(
       Configuration configuration, int tolerates, List<NodeId> silent, List<NodeId> smallestLoss,
-      List<NodeId> confirming, SortedMap<String, SiteLoss> sites)
+      List<NodeId> confirming, @Internal SortedMap<String, SiteLoss> sites)
       implements Plan.Strength {
-    /** Copies the lists. */
+    /**
+     * Copies the lists.
+     *
+     * @hidden
+     */
+    @Internal
     public FaultTolerance {
       silent = List.copyOf(silent);
       smallestLoss = List.copyOf(smallestLoss);
@@ -75,7 +81,12 @@ public record ChangePlan(
     }
   }
 
-  /** What the loss of all members in one site means, from the best to the worst. */
+  /**
+   * What the loss of all members in one site means, from the best to the worst.
+   *
+   * @hidden
+   */
+  @Internal
   public enum SiteLoss {
     /** The others elect a leader if they need one, and go on. */
     CONTINUES("the service continues"),
@@ -92,7 +103,7 @@ public record ChangePlan(
       this.description = description;
     }
 
-    /** A clause for operators. Later releases may word it differently. */
+    /** A clause for operators. */
     public String description() {
       return description;
     }

@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
@@ -28,17 +29,24 @@ import java.util.TreeMap;
  * @param tolerance the further failures that the service survives, with the members that this node
  *     hears. While an era is pending, that of the weaker configuration. Empty at a node that is
  *     not in contact with the members, because it is an auxiliary or no member
- * @param roundTrips what each replica has measured to the others, without their disks. Empty if
- *     the acceptors have no sites, and in hosts
- * @param authority who decides the next era, also if the configuration leaves that to the nodes
+ * @param roundTrips internal: what each replica has measured to the others, without their disks.
+ *     Empty if the acceptors have no sites, and in hosts
+ * @param authority internal: who decides the next era, also if the configuration leaves that to the
+ *     nodes
  */
 @MayGrow
 public record MembershipStatus(
     Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
     Optional<String> change, List<MemberStatus> memberStatuses,
     Optional<ChangePlan.FaultTolerance> tolerance,
-    SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips, Authority authority) {
-  /** Copies the list and the outer map. */
+    @Internal SortedMap<NodeId, SortedMap<NodeId, Duration>> roundTrips,
+    @Internal Authority authority) {
+  /**
+   * Copies the list and the outer map.
+   *
+   * @hidden
+   */
+  @Internal
   public MembershipStatus {
     memberStatuses = List.copyOf(memberStatuses);
     roundTrips = Collections.unmodifiableSortedMap(new TreeMap<>(roundTrips));

@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.Internal;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
@@ -90,7 +91,12 @@ public record Seat(NodeId id, URI acceptor, Role role) {
     return "node".equals(acceptor.getScheme());
   }
 
-  /** As {@link Member#site}. */
+  /**
+   * As {@link Member#site}.
+   *
+   * @hidden
+   */
+  @Internal
   public Optional<String> site() {
     return SitePath.of(acceptor);
   }
@@ -100,7 +106,9 @@ public record Seat(NodeId id, URI acceptor, Role role) {
    *
    * @throws IllegalArgumentException unless the site is one or two names of up to 64 letters,
    *     digits, '.', '-' or '_'
+   * @hidden
    */
+  @Internal
   public Seat in(String site) {
     return new Seat(id, SitePath.with(acceptor, site), role);
   }

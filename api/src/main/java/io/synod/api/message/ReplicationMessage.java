@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -119,7 +120,9 @@ public sealed interface ReplicationMessage extends Message {
    * node that asks for the progress.
    *
    * @param lagNanos for how long its oldest decision or query has waited
+   * @hidden
    */
+  @Internal
   record MachineProgress(InstanceId applied, long lagNanos) implements ReplicationMessage {}
 
   /** An operator asks the leader to raise the log to this level. */

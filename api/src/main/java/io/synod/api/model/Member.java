@@ -1,5 +1,6 @@
 package io.synod.api.model;
 
+import io.synod.api.Internal;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,8 +10,8 @@ import java.util.regex.Pattern;
  * One member of a configuration. The address of its acceptor is a URI whose scheme names the kind
  * of acceptor: {@code node://host:port} is a process; every other scheme is a passive acceptor.
  *
- * @param acceptor the {@link #address}, followed by the {@link #site} if there is one. So a copy
- *     that is made from the four components keeps the site
+ * @param acceptor the address, followed by the {@link #site} if there is one. So a copy that is
+ *     made from the four components keeps the site
  */
 public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role) {
   private static final Pattern PASSWORD = Pattern.compile("(?i)(password=)[^;&]*");
@@ -39,7 +40,12 @@ public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role
     return isProcess(acceptor);
   }
 
-  /** Where the acceptor is reached: {@link #acceptor} without the site. */
+  /**
+   * Where the acceptor is reached: {@link #acceptor} without the site.
+   *
+   * @hidden
+   */
+  @Internal
   public URI address() {
     return SitePath.without(acceptor);
   }

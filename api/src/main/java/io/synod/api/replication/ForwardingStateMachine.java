@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Forwards all calls of {@link StateMachine} to another one, also those that later releases add.
- * A decorator extends it and overrides some of them. That of a {@link DiskStateMachine} must
- * implement this interface, too.
+ * Forwards all calls of {@link StateMachine} to another one. A decorator extends it and overrides
+ * some of them. That of a {@link DiskStateMachine} must implement this interface, too.
  *
  * <p>A node warns about other decorators that hide methods, but only if reflection finds the inner
  * machine in a field, also within a lambda, an {@code Optional}, an {@code AtomicReference}, an

@@ -40,8 +40,9 @@ import java.util.OptionalLong;
  * exception, except from {@code apply} and {@code query}.
  *
  * <p>Let a decorator extend {@link ForwardingStateMachine}. If it inherits a default method that
- * the machine inside it overrides, the status of the node warns. Later releases add hooks only to
- * {@link Extras}.
+ * the machine inside it overrides, the status of the node warns. Later releases add no methods
+ * here or to {@link Extras}. Synod's own state machines have further hooks in the object that
+ * {@link #extras} returns, so a decorator should return that very object.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */
@@ -157,8 +158,8 @@ public interface StateMachine {
   }
 
   /**
-   * Optional facts about a state machine. They never affect the replicated state. Later releases
-   * may add methods, each with a default. If one throws, its default counts.
+   * Optional facts about a state machine. They never affect the replicated state. If a method
+   * throws, its default counts.
    */
   interface Extras {
     /** All defaults. */

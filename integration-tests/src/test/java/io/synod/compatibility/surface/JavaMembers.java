@@ -1,6 +1,8 @@
 package io.synod.compatibility.surface;
 
 import com.google.common.reflect.TypeToken;
+import io.synod.api.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -67,15 +69,26 @@ final class JavaMembers {
     return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
   }
 
+  static boolean isInternal(AnnotatedElement element) {
+    return element.isAnnotationPresent(Internal.class);
+  }
+
+  /** Also the internal ones. */
+  List<String> overridableMethods() {
+    return members.keySet().stream().filter(name -> members.get(name) instanceof Method method
+        && isVisible(method.getModifiers()) && !isStatic(method)
+        && !method.getDeclaringClass().getName().startsWith("java.")).toList();
+  }
+
   List<String> abstractMethods() {
     return members.keySet().stream()
         .filter(name -> Modifier.isAbstract(members.get(name).getModifiers())).toList();
   }
 
-  /** Adds all that a user can name, except those that the JDK declares. */
+  /** Adds all that a user can name, except internal ones and those that the JDK declares. */
   void addTo(Listing listing) {
     members.forEach((name, member) -> {
-      if (isVisible(member.getModifiers())
+      if (isVisible(member.getModifiers()) && !isInternal((AnnotatedElement) member)
           && !member.getDeclaringClass().getName().startsWith("java.")) {
         List<String> facts = member instanceof Field field ? of(field) : of((Executable) member);
         if (Modifier.isPublic(member.getModifiers())) {

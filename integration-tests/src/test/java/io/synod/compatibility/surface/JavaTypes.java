@@ -24,7 +24,7 @@ public final class JavaTypes {
   }
 
   private static void add(Class<?> type, Listing listing) {
-    if (!JavaMembers.isVisible(type.getModifiers())) {
+    if (!JavaMembers.isVisible(type.getModifiers()) || JavaMembers.isInternal(type)) {
       return;
     }
     JavaMembers members = new JavaMembers(type);
@@ -83,8 +83,12 @@ public final class JavaTypes {
       parts = type.isRecord()
           ? Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList()
           : Stream.of(type.getEnumConstants()).map(each -> ((Enum<?>) each).name()).toList();
-      if (parts.size() > 1) {
-        facts.add(Facts.order(parts));
+      // The field of a component has its annotations.
+      List<String> stable = new ArrayList<>(parts);
+      Stream.of(type.getDeclaredFields()).filter(JavaMembers::isInternal)
+          .forEach(field -> stable.remove(field.getName()));
+      if (stable.size() > 1) {
+        facts.add(Facts.order(stable));
       }
     } else if (type.isSealed()) {
       parts = Stream.of(type.getPermittedSubclasses()).map(Class::getSimpleName).toList();

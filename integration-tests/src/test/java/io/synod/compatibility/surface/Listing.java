@@ -19,7 +19,7 @@ public final class Listing {
 
   private final Map<String, Set<String>> entries = new TreeMap<>();
 
-  static Listing parse(String text) {
+  public static Listing parse(String text) {
     Listing listing = new Listing();
     text.lines().map(line -> List.of(line.split(" \\| "))).forEach(parts ->
         listing.add(parts.get(0), parts.subList(1, parts.size())));

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.Internal;
 import io.synod.api.MayGrow;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -200,7 +201,12 @@ public enum FaultKind {
   JOINERS_WITHOUT_LIST,
   /** A new cluster begins with a filled state machine, and empty members are added to it. */
   IMPORTED_STATE,
-  /** A host restarts, and its unloaded replicas are damaged. The operator trusts the status. */
+  /**
+   * A host restarts, and its unloaded replicas are damaged. The operator trusts the status.
+   *
+   * @hidden
+   */
+  @Internal
   DAMAGED_REPLICA;
 
   /** The name for the command line. */

@@ -57,12 +57,6 @@ class HiddenMethodsTest {
   private final StateMachine full = full(StateMachine.class, () -> null);
 
   @Test
-  void theInterfaceIsClosed() {
-    assertThat(StateMachine.class.getMethods())
-        .as("a decorator hides a new method: put further hooks into Extras").hasSize(22);
-  }
-
-  @Test
   void eachHiddenMethodIsNamedHoweverTheMachineIsHeld() {
     StateMachine inner = full;
     Supplier<StateMachine> lambda = () -> inner;
