@@ -108,15 +108,19 @@
           <groups>
             <group>
               <title>Applications</title>
-              <packages>io.synod.runtime*:io.synod.typed*:io.synod.client:io.synod.metrics:io.synod.spring:io.synod.api:io.synod.api.abd:io.synod.api.host:io.synod.api.lease:io.synod.api.log:io.synod.api.membership:io.synod.api.memory:io.synod.api.model:io.synod.api.node:io.synod.api.replication</packages>
+              <packages>io.synod.runtime*:io.synod.typed*:io.synod.client:io.synod.metrics:io.synod.spring:io.synod.api.host:io.synod.api.lease:io.synod.api.log:io.synod.api.membership:io.synod.api.model:io.synod.api.node:io.synod.api.replication</packages>
             </group>
             <group>
               <title>Plugins</title>
-              <packages>io.synod.*</packages>
+              <packages>io.synod.api.broadcast:io.synod.api.consensus:io.synod.api.election:io.synod.api.passive:io.synod.api.plugin:io.synod.api.reconfig:io.synod.api.register:io.synod.api.storage:io.synod.api.transport:io.synod.storage.file:io.synod.transport.framed</packages>
             </group>
             <group>
               <title>Tests</title>
-              <packages>io.synod.junit:io.synod.testkit*</packages>
+              <packages>io.synod.junit:io.synod.testkit.contracts:io.synod.testkit.linearizability:io.synod.testkit.simulator</packages>
+            </group>
+            <group>
+              <title>Messages and rarely needed</title>
+              <packages>io.synod.*</packages>
             </group>
           </groups>
         </configuration>

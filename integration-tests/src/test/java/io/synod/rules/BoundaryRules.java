@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules of docs/compatibility.md that hold within one release. Each returns its violations. */
 final class BoundaryRules {
@@ -28,6 +29,7 @@ final class BoundaryRules {
       Pattern.compile("(?s)/\\*\\*(.*?)\\*/\\s*(@MayGrow\\b)?|(@MayGrow\\b)");
   private static final Pattern GROWTH =
       Pattern.compile("Later[\\s*]+releases[\\s*]+may[\\s*]+add[\\s*]+(kinds|components)\\.");
+  private static final Pattern LINK = Pattern.compile("\\{@link\\w*\\s+([^\\s}]+)");
   private static final Pattern INTERNAL = Pattern.compile("@Internal\\b");
   private static final Pattern TOLD_INTERNAL = Pattern.compile("@hidden\\b|@param \\w+ internal:");
 
@@ -122,6 +124,19 @@ final class BoundaryRules {
       }
     }
     return found;
+  }
+
+  /** Unlike the Javadoc tool, this runs at every commit, and refuses internal types too. */
+  List<String> linksLeadToCurrentTypes(String page) {
+    Set<String> targets = new TreeSet<>();
+    types.stable().stream()
+        .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getDeclaredClasses())))
+        .filter(type -> PublishedTypes.isStable(type)
+            && !type.getNestHost().isAnnotationPresent(Deprecated.class))
+        .forEach(type -> targets.addAll(List.of(type.getCanonicalName(), type.getPackageName())));
+    return LINK.matcher(page).results().map(link -> link.group(1))
+        .filter(name -> !targets.contains(name))
+        .map(name -> name + " is missing, internal or deprecated").toList();
   }
 
   /** The annotation decides; the sentence tells the reader of the Javadoc. */

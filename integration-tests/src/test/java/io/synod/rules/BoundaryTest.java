@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.format.Feature;
 import io.synod.api.node.Node;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Plugins;
 import io.synod.codec.KryoCodec;
 import io.synod.junit.SynodCluster;
 import io.synod.rules.bad.boundary.Leaks;
@@ -15,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,6 +124,27 @@ class BoundaryTest {
         new SourceFile("new/pom.xml", "<module.name>io.synod.other</module.name>"),
         new SourceFile("unpublished/pom.xml", "")))).singleElement().asString()
         .startsWith("new/pom.xml");
+  }
+
+  @Test
+  void theFirstPageOfTheJavadocLinksToCurrentStableTypes() throws IOException {
+    assertThat(rules.linksLeadToCurrentTypes(firstPage())).isEmpty();
+    List<String> wrong = List.of("io.synod.api.node.Gone", "io.synod.codec.KryoCodec",
+        "io.synod.codec", "io.synod.abd.AbdReplica", "io.synod.api.membership.ChangePlan.SiteLoss");
+    assertThat(wrong).allSatisfy(
+        name -> assertThat(rules.linksLeadToCurrentTypes("{@link " + name + "}")).hasSize(1));
+  }
+
+  @Test
+  void theFirstPageOfTheJavadocHasEachKindOfPlugin() throws IOException {
+    assertThat(firstPage()).contains(Stream.of(Plugins.class.getClasses())
+        .filter(Plugin.class::isAssignableFrom)
+        .map(kind -> "{@link " + kind.getCanonicalName() + "}").toList());
+  }
+
+  private static String firstPage() throws IOException {
+    return Files.readString(
+        SourceTree.root().resolve("libraries/synod/src/main/javadoc/overview.html"));
   }
 
   @Tag("packages")
