@@ -46,7 +46,11 @@ import java.util.function.Consumer;
  *
  * <p>Operations that are called before {@link #start} wait. A read or write never fails; it
  * continues until quorums answer.
+ *
+ * @deprecated An inner part of a node, which only Synod should use. Programs read and write
+ *     through {@link AtomicRegisters}.
  */
+@Deprecated
 public final class AbdReplica implements MessageHandler {
   /** No node can write so often while another node receives none of its messages. */
   private static final long MAX_WRITES_AHEAD = 1L << 40;

@@ -1,6 +1,11 @@
 package io.synod.abd;
 
-/** The disk of a replica. Called on the loop in each turn, so it must not block. */
+/**
+ * The disk of a replica. Called on the loop in each turn, so it must not block.
+ *
+ * @deprecated Only {@link AbdReplica} takes it.
+ */
+@Deprecated
 public interface JournalSpace {
   /** A disk that is never short. */
   JournalSpace UNLIMITED = (outdatedBytes, liveBytes) -> false;

@@ -95,6 +95,7 @@ final class RegisterCopies {
    * Writes all copies to the journal again when most of the journal is outdated, or the disk has
    * no space for more of it.
    */
+  @SuppressWarnings("deprecation") // JournalSpace is deprecated only for users
   void rewriteIfGrown(long epoch, JournalSpace space, AbdStoredSettings settings) {
     boolean grown = journaled >= Math.max(checkpointBytes, 2 * live);
     if (rewriting || !grown && !space.isShort(journaled - live, live)) {

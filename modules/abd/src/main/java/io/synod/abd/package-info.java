@@ -5,7 +5,7 @@
  *
  * <p>May use the API, {@code quorum} and {@code retransmission}. Never the layers of the log.
  */
-@Internal(except = {AbdReplica.class, JournalSpace.class})
+@Internal(exceptDeprecated = {"AbdReplica", "JournalSpace"})
 package io.synod.abd;
 
 import io.synod.api.Internal;

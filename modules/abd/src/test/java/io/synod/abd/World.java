@@ -138,6 +138,7 @@ final class World {
   }
 
   /** One node with its restarts. */
+  @SuppressWarnings("deprecation") // AbdReplica is deprecated only for users
   final class Node implements Effects {
     private final NodeId id;
     private final List<DurableRecord> disk = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * Keeps an auxiliary process small. While it holds votes, it asks the other members how far their
  * logs are, and deletes the votes that all main acceptors have there. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class AuxiliaryVotes {
   private final NodeContext context;
   private final ConfigurationSource configurations;

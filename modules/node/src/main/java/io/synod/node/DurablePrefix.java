@@ -31,6 +31,7 @@ final class DurablePrefix {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
+  @SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
   private final ActiveConfiguration eras;
   private final AbsentProcesses absent;
   private final FailureDetector detector;

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * The changes of members at one node: it takes requests, runs them while it leads, and follows the
  * era that is active. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
 public final class MemberChanges {
   private final NodeContext context;
   private final Peers peers;

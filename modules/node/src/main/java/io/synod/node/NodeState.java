@@ -31,6 +31,7 @@ import io.synod.replication.log.LogDigests;
  * checkpoint, and gives it back to them after a start. {@link NodeCore} and the
  * {@link SnapshotPolicy} call it.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class NodeState implements SnapshotPolicy.SnapshotSource {
   /** The entry that skips a command is found in time if it follows within this many bytes. */
   private static final long LEAST_READ_AHEAD = 4L << 20;

@@ -180,6 +180,7 @@ class ClusterIdTest {
     return change(new Change.Add(Seat.of(node.id, new PeerAddress(node.id.name(), 1))));
   }
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private ChangeOutcome change(Change change) {
     List<ChangeOutcome> outcomes = new ArrayList<>();
     node("n1").core.members().client().change(Optional.empty(), change,

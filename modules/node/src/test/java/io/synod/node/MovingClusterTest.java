@@ -148,6 +148,7 @@ class MovingClusterTest {
     request(leader(), expected, change);
   }
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private void request(Node at, Era expected, Change change) {
     at.core.members().client().change(
         Optional.of(expected), change, new ReconfigurationClient.Listener() {

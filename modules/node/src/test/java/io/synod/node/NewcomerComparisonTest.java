@@ -22,6 +22,7 @@ class NewcomerComparisonTest extends ComparingNodes {
   private static final Seat N4 = Seat.parse("n4@n4:1");
   private static final Change ADD = new Change.Add(N4);
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private ChangeOutcome change(Change change) {
     List<ChangeOutcome> outcomes = new ArrayList<>();
     nodes.get(N1).core.members().client().change(Optional.empty(), change,

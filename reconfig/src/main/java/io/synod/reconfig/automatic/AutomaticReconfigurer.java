@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * Decides when the leader changes the members without a request. {@link FailedMembers}, {@link
  * GoalPursuit} and {@link ReturningMembers} say what is due. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class AutomaticReconfigurer {
   /** No vote is given back for this time after a change. A suspension never waits. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();

@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * Watches the members and the candidates while this node leads a cluster with a goal, and says
  * which {@link NextStep} is due. Each leadership has its own, so time-outs begin afresh.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class GoalPursuit {
   private final NodeContext context;
   private final LatestEra latest;

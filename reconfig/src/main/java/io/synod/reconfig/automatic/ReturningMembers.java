@@ -17,6 +17,7 @@ import java.util.Optional;
  * Suspension suspended}, or with diskless quorums one that has lost its memory. The next
  * configuration names its store. Other learners are left alone.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class ReturningMembers {
   private final LatestEra latest;
   private final FailureDetector detector;

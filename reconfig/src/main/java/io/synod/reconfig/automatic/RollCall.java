@@ -16,6 +16,7 @@ import java.util.Set;
  * lead does so, also while it does not lead: leaders that depose each other must not start to wait
  * again each time.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 record RollCall(
     FailureDetector detector, ActiveConfiguration tracker, RoundBasedRegister register) {
   void take(Configuration configuration, long timeout) {

@@ -40,7 +40,11 @@ import java.util.stream.Collectors;
  * <p>An era becomes active when a write quorum of its acceptors has the 1c, and the log below it,
  * on disk. The leader finds this out in {@code Phase2.reportDurablePrefix}; {@link #activated}
  * follows.
+ *
+ * @deprecated An inner part of a node, which only Synod should use. Programs get the active era
+ *     from {@link io.synod.api.membership.Membership#status}.
  */
+@Deprecated
 public final class ActiveConfiguration {
   /** For this time, a former member is still told that it is no longer a member. */
   private static final long NOTIFY_REMOVED_NANOS = 5 * Schedule.WATCH_NODE.nanos();

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * The changes whose eras are decided. Each is finished when its era, or a later one that has
  * replaced it, is active, and a write quorum has recorded that. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class DecidedChanges {
   private static final long ASK_NANOS = Schedule.ADVANCE_CHANGE.nanos();
 

@@ -25,6 +25,7 @@ import java.util.function.LongSupplier;
  * delay the service. A member that gets a vote or an address must answer there after the request:
  * an earlier message may have come from a store that is now lost.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class JoiningMembers {
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;

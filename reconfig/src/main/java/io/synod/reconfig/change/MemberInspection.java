@@ -29,6 +29,7 @@ import java.util.function.Consumer;
  * Collects the verdicts of the members on a configuration, because each has its own jars and its
  * own file. Changes nothing. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class MemberInspection {
   /** Every release has the quorum plugins with these names, so no member can lack them. */
   private static final List<String> ALWAYS_INSTALLED = List.of(

@@ -39,7 +39,11 @@ import java.util.function.UnaryOperator;
  * outcome is known. The leader proposes a change only after this node has said that it is still
  * wanted, so a change that was refused or cancelled here is never made later. A change that is
  * requested twice, even from two leaders, is made once. Loop thread only.
+ *
+ * @deprecated An inner part of a node, which only Synod should use. Programs change the members
+ *     with {@link io.synod.api.membership.Membership}.
  */
+@Deprecated
 public final class ReconfigurationClient {
   /** The leader decides within its own time-out, and its answer arrives within this time. */
   private static final long ANSWERED_WITHIN_NANOS = Durations.PATIENCE;

@@ -45,6 +45,7 @@ import java.util.function.Predicate;
  * log or the master decides the change, then {@link DecidedChanges} waits until the new era is
  * active and recorded. Loop thread only; the outcome is reported on the loop too.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class ReconfigurationCoordinator {
   /** A change is refused if its request has waited for an answer for this time. */
   private static final long UNANSWERED_NANOS = 3 * Durations.RESEND_MAX;

@@ -12,7 +12,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.peers.timing.TimerKind;
-import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.function.Supplier;
  * repeated, and reports the outcome. A change is proposed only while a quorum answers, and after
  * the node that received the request has said that it is still wanted. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
 public final class ReconfigurationServer {
   private static final int MAX_REMEMBERED = 64;
 
@@ -37,7 +37,7 @@ public final class ReconfigurationServer {
   private final ReconfigurationCoordinator reconfiguration;
   private final Function<Configuration, Optional<String>> objection;
   private final Formats formats;
-  private final Supplier<List<Elsewhere>> announced;
+  private final Supplier<List<ReconfigurationClient.Elsewhere>> announced;
   private final Map<Key, RemoteRequest> served = new LinkedHashMap<>();
 
   private record Key(NodeId requester, long number) {}
@@ -51,7 +51,7 @@ public final class ReconfigurationServer {
   public ReconfigurationServer(NodeContext context, ConfigurationSource configurations,
       TotalOrderBroadcast broadcast, ReconfigurationCoordinator reconfiguration,
       Function<Configuration, Optional<String>> objection, Formats formats,
-      Supplier<List<Elsewhere>> announced) {
+      Supplier<List<ReconfigurationClient.Elsewhere>> announced) {
     this.formats = formats;
     this.announced = announced;
     this.objection = objection;

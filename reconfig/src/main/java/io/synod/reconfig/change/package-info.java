@@ -6,7 +6,7 @@
  *
  * <p>May use the API only, also to reach the source of configurations.
  */
-@Internal(except = {ActiveConfiguration.class, ReconfigurationClient.class})
+@Internal(exceptDeprecated = {"ActiveConfiguration", "ReconfigurationClient"})
 package io.synod.reconfig.change;
 
 import io.synod.api.Internal;

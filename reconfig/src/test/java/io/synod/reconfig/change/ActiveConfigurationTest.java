@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A node that learns of an active era records it and informs the members. */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 class ActiveConfigurationTest {
   private static final Era ONE = new Era(1);
   private static final Era TWO = new Era(2);

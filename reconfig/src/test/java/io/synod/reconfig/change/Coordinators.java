@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Makes the coordinator of a node whose other plugins are those of {@code multi-paxos}. */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 final class Coordinators {
   private Coordinators() {}
 

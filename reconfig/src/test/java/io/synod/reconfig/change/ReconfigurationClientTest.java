@@ -43,6 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A node that receives a request for a change asks the leader until it knows the outcome. */
+@SuppressWarnings("deprecation") // these parts are deprecated only for users
 class ReconfigurationClientTest {
   private static final Change ADD_N4 =
       new Change.Add(Seat.of(N4, PeerAddress.parse("n4:1")));

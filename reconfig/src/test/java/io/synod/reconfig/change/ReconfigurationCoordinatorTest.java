@@ -44,6 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A change of members is completed, or refused with a reason and without an effect. */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 class ReconfigurationCoordinatorTest {
   private static final Era ONE = new Era(1);
   private static final Incarnation FOUND = new Incarnation(2);

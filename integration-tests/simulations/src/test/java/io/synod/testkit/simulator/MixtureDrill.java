@@ -112,6 +112,7 @@ final class MixtureDrill implements RunScript {
   }
 
   /** The same, but does not wait until all members take part. */
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   Optional<String> request(UnaryOperator<Configuration> change) {
     List<ChangeOutcome> outcome = new ArrayList<>();
     SimulatedNode asked = replicas().findFirst().orElseThrow();

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Passes the calls of the embedding program to the loop of a node with atomic registers. */
+@SuppressWarnings("deprecation") // AbdReplica is deprecated only for users
 final class AbdNodeHandle implements AbdNode {
   private final NodeId self;
   private final EventLoop loop;

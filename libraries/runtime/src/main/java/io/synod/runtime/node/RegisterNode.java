@@ -33,6 +33,7 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /** Puts an {@link AbdReplica} into this process. It has none of the layers of a log. */
+@SuppressWarnings("deprecation") // AbdReplica is deprecated only for users
 final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
   private static final SafeLog LOG = SafeLog.of(NodeStarter.class);
 

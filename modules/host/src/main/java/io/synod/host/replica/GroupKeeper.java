@@ -197,6 +197,7 @@ final class GroupKeeper {
         target.shape().label() + " at " + target.layout().hosts(), change, new Changed(era));
   }
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private final class Changed implements ReconfigurationClient.Listener {
     private final Era before;
 

@@ -63,6 +63,7 @@ public final class Leadership implements Handover {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final WeakLeaderElection election;
+  @SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
   private final ActiveConfiguration eras;
   private final MemberFacts.Source members;
   private final MachineReports machines;

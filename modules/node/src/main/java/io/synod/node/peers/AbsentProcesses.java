@@ -20,6 +20,7 @@ import java.util.Optional;
  * limited number of votes for them. A process that lacks deleted votes is <em>left behind</em>: it
  * cannot go on with the passive acceptors alone. Loop thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class AbsentProcesses {
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;

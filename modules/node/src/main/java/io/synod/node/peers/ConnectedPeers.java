@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * member only answers until a member invites it, and former members only receive answers. Loop
  * thread only.
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class ConnectedPeers {
   private final NodeContext context;
   private final ConfigurationSource configurations;

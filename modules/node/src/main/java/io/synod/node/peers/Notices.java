@@ -7,7 +7,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.Schedule;
-import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
+import io.synod.reconfig.change.ReconfigurationClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,11 +110,13 @@ public final class Notices {
   }
 
   /** The pending changes that were requested at other nodes. */
-  public List<Elsewhere> changes() {
-    List<Elsewhere> all = new ArrayList<>();
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
+  public List<ReconfigurationClient.Elsewhere> changes() {
+    List<ReconfigurationClient.Elsewhere> all = new ArrayList<>();
     heard.forEach((id, report) -> {
       if (isRecent(report)) {
-        report.notice().changes().forEach(change -> all.add(new Elsewhere(id, change)));
+        report.notice().changes().forEach(
+            change -> all.add(new ReconfigurationClient.Elsewhere(id, change)));
       }
     });
     return all;

@@ -26,6 +26,7 @@ import java.util.function.Function;
  * @param absent for whom passive acceptors keep no more votes
  * @param addresses where they are called
  */
+@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public record Peers(
     ActiveConfiguration eras, Notices notices, ConnectedPeers connected, FailureDetector detector,
     AlarmRelay alarms, MemberDisks disks, AbsentProcesses absent, PeerAddresses addresses) {

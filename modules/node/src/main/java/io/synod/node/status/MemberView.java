@@ -62,6 +62,7 @@ public final class MemberView implements MemberFacts.Source {
   private final ConfigurationRules rules;
   private final WeakLeaderElection election;
   private final TotalOrderBroadcast broadcast;
+  @SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
   private final ActiveConfiguration eras;
   private final StoreChecks store;
   private final ConnectedPeers peers;

@@ -7,8 +7,8 @@ import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.message.AbdMessage.WriteAck;
 import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord.RegisterCopy;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeProcess;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +51,7 @@ final class AbdMutants {
             parts -> parts.process(MutationPoints.received(AbdMutants::unlessHelp))).in("abd"));
   }
 
+  @SuppressWarnings("deprecation") // registers() is deprecated only for users
   private static NodeProcess collectingOnce(NodeProcess process) {
     return new ForwardingProcess(process) {
       @Override

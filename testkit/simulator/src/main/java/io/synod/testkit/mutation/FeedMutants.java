@@ -12,8 +12,8 @@ import io.synod.replication.log.CommandRun;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.decorator.ForwardingSnapshots;
 import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.node.DiskParts;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -9,9 +9,9 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.peers.retransmission.VoteDelivery;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 
 /** Mutants of learners. */

@@ -8,8 +8,8 @@ import io.synod.api.register.ForwardingRegister;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.decorator.ForwardingEffects;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeProcess;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 

@@ -10,9 +10,9 @@ import io.synod.api.passive.MergedBlocks;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.passive.sharedstorage.LockTimings;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variants;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 
 /** Mutants of passive acceptors: disks (Disk Paxos), witnesses and shared storage under a lease. */

@@ -182,7 +182,7 @@ public final class NodeParts {
     return with(variant.with(AlteredPlugins.broadcast(variant.broadcast(), change)));
   }
 
-  /** Wraps the complete node. */
+  /** Wraps the complete node, usually in a {@link ForwardingProcess}. */
   public NodeParts process(UnaryOperator<NodeProcess> change) {
     Function<NodeProcess, NodeProcess> both = around.andThen(change);
     return new NodeParts(variant, world, both::apply);

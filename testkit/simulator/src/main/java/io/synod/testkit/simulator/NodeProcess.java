@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One node's algorithms, from a start to a crash, as the simulator drives them. */
+/**
+ * One node's algorithms, from a start to a crash, as the simulator drives them. To wrap one, extend
+ * {@link ForwardingProcess}.
+ */
 public interface NodeProcess extends MessageHandler {
   /** Replays one record. */
   void recover(DurableRecord record);
@@ -26,7 +29,13 @@ public interface NodeProcess extends MessageHandler {
   /** Accepts commands and reads. */
   ReplicatedStateMachine machine();
 
-  /** The entry point for changes of the configuration. */
+  /**
+   * The simulator's entry point for changes of the configuration.
+   *
+   * @deprecated Extend {@link ForwardingProcess}, which forwards it. To see the members, call
+   *     {@link #membershipStatus}.
+   */
+  @Deprecated
   default ReconfigurationClient membership() {
     throw new UnsupportedOperationException("its members never change");
   }
@@ -53,7 +62,13 @@ public interface NodeProcess extends MessageHandler {
     });
   }
 
-  /** The entry point for reads and writes of atomic registers. */
+  /**
+   * The simulator's entry point for reads and writes of atomic registers.
+   *
+   * @deprecated Extend {@link ForwardingProcess}, which forwards it. To read, call
+   *     {@link #snapshot}.
+   */
+  @Deprecated
   default AbdReplica registers() {
     throw new UnsupportedOperationException("it replicates a log");
   }

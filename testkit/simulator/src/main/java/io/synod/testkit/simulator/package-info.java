@@ -20,9 +20,10 @@
  * diagram} and {@code synod-typed}. Never the runtime's threads, sockets or clocks.
  */
 @Internal(except = {
-    Alteration.class, FaultKind.class, MessageChange.class, NodeInputs.class, NodeParts.class,
-    NodeProcess.class, PassiveAcceptorDriver.class, Scenario.class, SimulatedCluster.class,
-    Simulation.class, SimulationReport.class, TestedMachine.class, Variant.class, Variants.class
+    Alteration.class, FaultKind.class, ForwardingProcess.class, MessageChange.class,
+    NodeInputs.class, NodeParts.class, NodeProcess.class, PassiveAcceptorDriver.class,
+    Scenario.class, SimulatedCluster.class, Simulation.class, SimulationReport.class,
+    TestedMachine.class, Variant.class, Variants.class
 })
 package io.synod.testkit.simulator;
 

@@ -56,6 +56,7 @@ class ChangeOfAuthorityTest {
     assertThat(story.open).isZero();
   }
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private void change(Story story, double at, UnaryOperator<Configuration> change) {
     story.at(at, () -> story.node(2).event(() -> story.node(2).process().membership().change(
         Optional.empty(), "variant", change, new ReconfigurationClient.Listener() {

@@ -102,6 +102,7 @@ class CheapPaxosTest {
 
   /** While all main acceptors answer, the auxiliaries neither receive nor send messages. */
   @Test
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   void idleAuxiliariesTakePartInChangesOfMembers() {
     List<ChangeOutcome> outcomes = new ArrayList<>();
     run(14, new Observer() {}, (simulator, nodes) -> {

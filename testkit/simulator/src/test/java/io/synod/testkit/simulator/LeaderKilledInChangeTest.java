@@ -33,6 +33,7 @@ class LeaderKilledInChangeTest {
   private static final int NEVER = -1;
 
   /** One change of three members, asked for at one that is not the leader. */
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   static final class Drill implements RunScript, ReconfigurationClient.Listener {
     private final String members;
     private final int killAfter;

@@ -8,7 +8,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.testkit.mutation.Mutants;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import io.synod.testkit.simulator.passive.SimulatedObjects;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;

@@ -13,7 +13,6 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.mutation.Mutants;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;

@@ -7,7 +7,6 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.shrink.Shrinker;
 import io.synod.testkit.shrink.Shrunk;
-import io.synod.testkit.simulator.node.ForwardingProcess;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import java.util.Set;
 import java.util.TreeSet;

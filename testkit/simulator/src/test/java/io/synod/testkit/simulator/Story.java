@@ -102,6 +102,7 @@ final class Story implements RunScript {
   }
 
   /** Requests a change at that node; the list gets its outcome. */
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   List<ChangeOutcome> change(double seconds, int number, Change change) {
     List<ChangeOutcome> outcomes = new ArrayList<>();
     ReconfigurationClient.Listener listener = new ReconfigurationClient.Listener() {

@@ -60,6 +60,7 @@ class VariantDiagramsTest {
   }
 
   /** Kills the leader when the first other acceptor votes, or replaces a member. */
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private static final class Play implements RunScript, Observer, ReconfigurationClient.Listener {
     private final Scene scene;
     private EventSimulator simulator;

@@ -273,6 +273,7 @@ public final class NodeMembership implements Membership {
     return request(expected, change, before -> applied(change, before), progress);
   }
 
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   private CompletionStage<ChangeOutcome> request(
       Optional<Era> expected, Change asked, UnaryOperator<Configuration> change,
       Consumer<String> progress) {

@@ -15,6 +15,7 @@ import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variant;
 
 /** A node with atomic registers and without a log. */
+@SuppressWarnings("deprecation") // AbdReplica is deprecated only for users
 final class SimulatedAbdNode implements NodeProcess {
   private final AbdReplica registers;
   private final KnownConfigurations eras;

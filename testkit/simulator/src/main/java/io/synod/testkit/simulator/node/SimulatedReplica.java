@@ -27,6 +27,7 @@ import io.synod.serving.space.ProcessSpace;
 import io.synod.serving.space.QueueSpace;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.AlteredParts;
+import io.synod.testkit.simulator.ForwardingProcess;
 import io.synod.testkit.simulator.ModuleSwaps;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
@@ -177,6 +178,7 @@ public final class SimulatedReplica implements NodeProcess {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   public ReconfigurationClient membership() {
     return core.members().client();
   }

@@ -44,6 +44,7 @@ final class ConstantWritesPhase {
     await(() -> writing == 0, "a write still waits after the snapshot has ended");
   }
 
+  @SuppressWarnings("deprecation") // registers() is deprecated only for users
   private void write(SimulatedNode node, String name) {
     node.event(() -> node.process().registers().write(name, new byte[1], () -> {
       written++;

@@ -86,6 +86,7 @@ final class LargeCommandPhase {
   }
 
   /** Writes an atomic register that no client uses. */
+  @SuppressWarnings("deprecation") // registers() is deprecated only for users
   void write(Variant variant, SimulatedNode through) {
     settle(0);
     int size = drawSize(variant.settings().get(AbdSettings.MAX_VALUE));

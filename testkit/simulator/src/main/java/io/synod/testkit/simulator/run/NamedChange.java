@@ -34,6 +34,7 @@ public final class NamedChange {
   }
 
   /** Asks that node. There is no outcome if it stops. */
+  @SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
   public void ask(SimulatedNode at, Optional<Era> expected, Consumer<ChangeOutcome> then) {
     at.event(() -> at.process().membership().change(expected, text, before -> {
       found = eras.lastDecided();

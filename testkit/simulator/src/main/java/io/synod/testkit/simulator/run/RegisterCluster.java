@@ -209,6 +209,7 @@ public final class RegisterCluster implements Subject {
   }
 
   /** The costs of the operations since the last start of each node. */
+  @SuppressWarnings("deprecation") // registers() is deprecated only for users
   public AbdStatistics statistics() {
     return nodes.stream().filter(SimulatedNode::up)
         .map(node -> node.process().registers().statistics())

@@ -136,6 +136,7 @@ public final class SimulatedAbdClient {
   }
 
   /** An answer that arrives after the client has given up still counts. */
+  @SuppressWarnings("deprecation") // AbdReplica is deprecated only for users
   private void ask(Call call, Runnable then) {
     boolean writes = call.written != null;
     int target = writes && load.writer() >= 0 ? load.writer() : random.nextInt(nodes.size());

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * How an operator sees and steers a cluster of nodes: by their status, and never by what only the
  * simulator knows. The methods let virtual time pass, and throw {@link RunEnded} at a violation.
  */
+@SuppressWarnings("deprecation") // ReconfigurationClient is deprecated only for users
 final class Console {
   /** Longer than a node needs to notice that its requests get no answer. */
   private static final long NOTICES = 8 * EventSimulator.SECOND;

@@ -1,4 +1,4 @@
-package io.synod.testkit.simulator.node;
+package io.synod.testkit.simulator;
 
 import io.synod.abd.AbdReplica;
 import io.synod.api.membership.MembershipStatus;
@@ -10,16 +10,20 @@ import io.synod.api.model.NodeId;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.change.ReconfigurationClient;
-import io.synod.testkit.simulator.NodeProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Forwards all calls to another node. Subclasses override some of them. */
+/**
+ * Forwards all calls to another node, also those that later releases add. A wrapper for {@link
+ * NodeParts#process} extends it, and overrides some of them.
+ */
 public abstract class ForwardingProcess implements NodeProcess {
+  /** Receives the calls. */
   protected final NodeProcess inner;
 
+  /** Wraps that node. */
   protected ForwardingProcess(NodeProcess inner) {
     this.inner = inner;
   }
@@ -54,6 +58,7 @@ public abstract class ForwardingProcess implements NodeProcess {
     return inner.machine();
   }
 
+  @Deprecated
   @Override
   public ReconfigurationClient membership() {
     return inner.membership();
@@ -79,6 +84,7 @@ public abstract class ForwardingProcess implements NodeProcess {
     inner.snapshot(names, then);
   }
 
+  @Deprecated
   @Override
   public AbdReplica registers() {
     return inner.registers();
