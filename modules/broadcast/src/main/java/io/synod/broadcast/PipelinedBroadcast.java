@@ -8,7 +8,6 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
-import io.synod.api.effect.Timers;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.LeadershipLost;
 import io.synod.api.event.ConsensusEvent;
@@ -38,7 +37,6 @@ import io.synod.peers.liveness.PeerRecords;
 import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.peers.timing.Periods;
 import io.synod.peers.timing.Schedule;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -53,10 +51,6 @@ import java.util.function.ToIntFunction;
  * package description shows the path of a message. {@code NodeCore} calls it.
  */
 final class PipelinedBroadcast implements TotalOrderBroadcast {
-  /** After a command or a read of another node, more of them are expected for this time. */
-  private static final long AWAITED_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long ANNOUNCED_WITHIN_NANOS = Duration.ofMillis(2).toNanos();
-
   private final NodeContext context;
   private final RoundBasedConsensus consensus;
   private final LocalAcceptor acceptor;
@@ -69,6 +63,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final ProposalQueue queue;
   private final BatchProposer proposer;
   private final Learner learner;
+  private final DecisionAnnouncer announcer;
   private final PrepareRetry prepareRetry;
   private final LeaderReadIndex leaderReadIndex;
   private final AcceptedMarks marks;
@@ -87,10 +82,6 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     }
   };
   private final LongPredicate isAtPeer = bytes -> receiver.isAtPeer(bytes);
-  private Ballot announceIn;
-  /** Null unless a decision waits for the next proposal to report it. */
-  private Timers.Timer announcement;
-  private long awaitedUntil;
   private Ballot learnedIn = Ballot.BOTTOM;
   private boolean changing;
 
@@ -103,7 +94,6 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.acceptor = acceptor;
     this.configurations = configurations;
     this.snapshots = snapshots;
-    this.awaitedUntil = context.clock().nanos();
     this.peers = PeerRecords.of(context);
     this.tracker = new ProgressTracker(context, configurations);
     this.pace = new JoiningPace(context.clock());
@@ -115,6 +105,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
         window * settings.get(BroadcastSettings.BATCH_BYTES));
     this.learner = new Learner(
         context, acceptor, configurations, event -> events.accept(event), () -> receiver.room());
+    this.announcer = new DecisionAnnouncer(context, tracker, learner);
     this.proposer = new BatchProposer(context, consensus, learner, queue);
     this.prepareRetry = new PrepareRetry(context, consensus, learner::decided);
     this.leaderReadIndex = new LeaderReadIndex(
@@ -444,7 +435,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       leaderReadIndex.confirmed(e.upTo());
     } else if (event instanceof ConfigurationSwitched e) {
       changing = false;
-      announce(); // members of the previous era may not be in the next one
+      announcer.announce(); // members of the previous era may not be in the next one
       context.log()
           .info("proposing with the members of era " + e.era() + ", in ballot " + e.ballot());
     } else if (event instanceof DecisionsMissing e) {
@@ -458,10 +449,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   /** (commit, ·): learns and delivers the decisions of this node's own ballot. */
   private void onDecided(ConsensusEvent.Decided event) {
-    if (announceIn != null && !announceIn.equals(event.ballot())) {
-      announce();
-    }
-    announceIn = event.ballot();
+    announcer.beforeDecisions(event.ballot());
     learningFrom(event.ballot());
     proposer.decided(event.first().plus(event.values().size() - 1));
     learner.learnOwn(event.ballot(), event.first(), event.values());
@@ -484,13 +472,12 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     proposer.stop();
     leaderReadIndex.lost();
     marks.lost();
-    cancelAnnouncement();
+    announcer.cancel();
   }
 
   @Override
   public void awaited() {
-    announce();
-    awaitedUntil = context.clock().nanos() + AWAITED_NANOS;
+    announcer.awaited();
   }
 
   @Override
@@ -532,39 +519,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     }
     marks.advance(learner.decided(), consensus.inFlight());
     boolean piggybacked = consensus.flush();
-    if (announceIn != null) {
-      if (piggybacked) {
-        cancelAnnouncement();
-      } else if (changing || context.clock().nanos() - awaitedUntil < 0) {
-        announce();
-      } else {
-        announceSoon();
-      }
-    }
+    announcer.endOfTurn(piggybacked, changing);
     learner.endOfTurn();
     learner.shrinkTo(snapshots.logMemory(), isAtPeer);
-  }
-
-  /** If no caller waits for the decision, the next proposal will probably report it soon. */
-  private void announceSoon() {
-    if (announcement == null) {
-      announcement = context.timers().lazily(ANNOUNCED_WITHIN_NANOS, this::announce);
-    }
-  }
-
-  /** There is no next proposal that could report the decision, so this sends it to all nodes. */
-  private void announce() {
-    if (announceIn != null) {
-      tracker.tell(new Decided(announceIn, learner.decided()));
-      cancelAnnouncement();
-    }
-  }
-
-  private void cancelAnnouncement() {
-    announceIn = null;
-    if (announcement != null) {
-      announcement.cancel();
-      announcement = null;
-    }
   }
 }
