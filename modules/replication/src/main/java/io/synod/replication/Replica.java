@@ -72,7 +72,6 @@ import io.synod.replication.verify.DivergenceChecks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -98,6 +97,7 @@ public final class Replica implements ReplicatedStateMachine {
   private final LeaderForwarder forwarder;
   private final ForwardReceipts receipts;
   private final ReadService readService;
+  private final LeaderRetry retry;
   private final OwnSession own;
   private final ClientSessions clients;
   private final PendingSessions openings;
@@ -111,12 +111,8 @@ public final class Replica implements ReplicatedStateMachine {
   private final CommandSkipper skips;
   private final MachineNotes notes;
   private final long requestTimeoutNanos;
-  /** When a leader has refused entries that were not sent again yet. */
-  private OptionalLong refusedNanos = OptionalLong.empty();
   private Optional<Consumers> consumers = Optional.empty();
   private boolean isSweepDue;
-  private Ballot readyIn = Ballot.BOTTOM;
-  private boolean led;
   private Optional<String> refusal = Optional.empty();
 
   public Replica(NodeContext context, TotalOrderBroadcast broadcast, StateMachine user,
@@ -157,6 +153,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.readService = new ReadService(context, broadcast,
         new QueryExecutor(context, machine, node::nowMillis), forwarder, this::retransmission,
         () -> node.isTimeMissing() || origin.isAwaited() || notes.areAwaited());
+    this.retry = new LeaderRetry(context, forwarder, receipts, readService, this::sendAgain);
     machine.listen((commands, nanos) -> {
       throttle.applied(commands, nanos);
       throttle.oweRest(broadcast.leading() && reports.doesAnyNeedRest(node.joining()) ? nanos : 0);
@@ -360,7 +357,7 @@ public final class Replica implements ReplicatedStateMachine {
       broadcast.awaited();
     }
     if (message instanceof ForwardRefused m) {
-      onRefused(m);
+      retry.onRefused(m);
     } else if (message instanceof AwaitForwarded m) {
       receipts.onQuestion(from, m);
     } else if (message instanceof ForwardedDecided m) {
@@ -382,50 +379,9 @@ public final class Replica implements ReplicatedStateMachine {
     }
   }
 
-  /**
-   * That node does not lead: tries again soon. After an overload, the usual retransmission tries
-   * again.
-   */
-  private void onRefused(ForwardRefused refused) {
-    if (!refused.overloaded() && refusedNanos.isEmpty()) {
-      refusedNanos = OptionalLong.of(context.clock().nanos());
-      retryWhenLost(refusedNanos.getAsLong());
-    }
-  }
-
-  private void retryWhenLost(long nanos) {
-    TimerKind.POLL.after(context.timers(), Durations.POLL, () -> {
-      if (!refusedNanos.equals(OptionalLong.of(nanos))) {
-        return;
-      }
-      if (receipts.areUnderWay(nanos)) {
-        retryWhenLost(nanos);
-      } else {
-        retry();
-      }
-    });
-  }
-
-  private void retry() {
-    refusedNanos = OptionalLong.empty();
-    sendAgain();
-  }
-
-  /**
-   * The owner of that ballot proposes. If it is new, it has refused what this node sent during its
-   * phase 1, and takes it now.
-   */
+  /** The owner of that ballot has ended its phase 1, and takes commands and reads. */
   public void onProposing(Ballot ballot) {
-    if (ballot.sameLeader(readyIn) || !forwarder.leader().equals(Optional.of(ballot.proposer()))) {
-      return;
-    }
-    readyIn = ballot;
-    if (refusedNanos.isPresent()
-        && !context.effects().links().isUnderWay(ballot.proposer(), refusedNanos.getAsLong())) {
-      retry();
-    } else {
-      readService.askAgain();
-    }
+    retry.onProposing(ballot);
   }
 
   public void leader(Optional<NodeId> leader) {
@@ -447,10 +403,7 @@ public final class Replica implements ReplicatedStateMachine {
     limits.endOfTurn();
     origin.propose();
     boolean leads = broadcast.leading();
-    if (leads && !led) {
-      sendAgain(); // entries from an earlier ballot of this node are lost
-    }
-    led = leads;
+    retry.leads(leads);
     notes.endOfTurn();
     if (forwarder.open()) {
       clients.sendPending(own.readyToSend());
