@@ -31,7 +31,6 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.register.AcceptorKind;
 import io.synod.register.PaxosAcceptor;
-import io.synod.register.proposer.RegisterSettings;
 import io.synod.register.readlease.LeaseSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -58,11 +57,6 @@ import java.util.function.Function;
 public final class PassiveAcceptorProxy {
   /** When the records exceed this size, a checkpoint replaces them. */
   private static final FixedLimit COMPACT_BYTES = new FixedLimit(16 << 20, 16 << 10);
-  /** What is kept for absent processes. */
-  private static final FixedLimit KEPT_VOTES = new FixedLimit(1 << 14, 128);
-  private static final long LEAST_KEPT_BYTES = 64 << 10;
-  /** What a store keeps for a vote besides its value, at most. */
-  private static final int VOTE_OVERHEAD = 200;
 
   private final NodeContext node;
   private final NodeId passive;
@@ -71,6 +65,7 @@ public final class PassiveAcceptorProxy {
   private final Deque<Message> waiting = new ArrayDeque<>();
   private final Collected collected = new Collected();
   private final MarkKeeper marks;
+  private final VoteRetention retention;
   private NodeContext context;
   private ConfigurationSource configurations;
   private PaxosAcceptor acceptor;
@@ -78,10 +73,6 @@ public final class PassiveAcceptorProxy {
   private Era othersAdopted = Era.ZERO;
   private Optional<InstanceId> votesFrom = Optional.empty();
   private Ballot ballot = Ballot.BOTTOM;
-  private InstanceId durableAtMost = InstanceId.NONE;
-  private InstanceId durableAtAll = InstanceId.NONE;
-  private InstanceId durableHere = InstanceId.NONE;
-  private InstanceId durableAtPresent = InstanceId.NONE;
   /** The store shows no votes below it, whichever process has deleted them. */
   private InstanceId firstVote = InstanceId.FIRST;
   private InstanceId recorded = InstanceId.NONE;
@@ -96,8 +87,6 @@ public final class PassiveAcceptorProxy {
   private long bytes;
   /** The size of the votes that the current step adds. */
   private long stepBytes;
-  /** How many bytes of further votes the store can hold. */
-  private long room = Long.MAX_VALUE;
   /** The last answer to a 1c or 2a since the store was opened; null if there was none. */
   private Reply stored;
 
@@ -116,6 +105,12 @@ public final class PassiveAcceptorProxy {
     this.authorities = authorities;
     this.answers = answers;
     this.marks = new MarkKeeper(node, passive, answers, this::probe);
+    this.retention = new VoteRetention(node.settings());
+  }
+
+  /** The caller tells it between two steps what is durable, and how much room the store has. */
+  public VoteRetention retention() {
+    return retention;
   }
 
   /** The part that uses the note of this process; the caller serves it between two steps. */
@@ -140,7 +135,7 @@ public final class PassiveAcceptorProxy {
       noteDeletion(record);
       bytes += sizeOf(record);
     }
-    acceptor.discardVotesUpTo(durableAtAll);
+    acceptor.discardVotesUpTo(retention.deletable());
     collected.clear();
     acceptor.confirmFirstStore(store.equals(first));
     votesFrom = Optional.empty();
@@ -186,7 +181,7 @@ public final class PassiveAcceptorProxy {
     List<Value> values = message instanceof Accept accept ? accept.values()
         : message instanceof StartBallot startBallot ? startBallot.phase1c().safeValues()
         : List.of();
-    return values.stream().mapToLong(value -> value.size() + VOTE_OVERHEAD).sum();
+    return values.stream().mapToLong(VoteRetention::sizeOfVote).sum();
   }
 
   /** The size of the requested votes that are not in the store yet. */
@@ -229,7 +224,7 @@ public final class PassiveAcceptorProxy {
       return stored instanceof Accepted votes && !votes.upTo().before(accept.last());
     }
     return request instanceof StartBallot && stored instanceof BallotStarted started
-        && started.durablePrefix().equals(durableAtMost);
+        && started.durablePrefix().equals(retention.safeElsewhere());
   }
 
   /**
@@ -253,37 +248,13 @@ public final class PassiveAcceptorProxy {
     }
   }
 
-  /**
-   * The durable decided prefix of the processes that keep the state machine. Votes up to
-   * {@code atAll} may be deleted; everything up to {@code atMost} is safe without this acceptor.
-   */
-  public void durablePrefix(InstanceId atAll, InstanceId atMost) {
-    durableAtAll = InstanceId.max(durableAtAll, atAll);
-    durableAtMost = InstanceId.max(durableAtMost, atMost);
-  }
-
-  /** The decided prefix that is on the disk of this process. */
-  public void ownPrefix(InstanceId upTo) {
-    durableHere = upTo;
-  }
-
-  /** The decided prefix that is on the disks of the processes that keep up. */
-  public void presentPrefix(InstanceId upTo) {
-    durableAtPresent = upTo;
-  }
-
-  /** Sets how many bytes of further votes the store can hold. */
-  public void room(long bytes) {
-    room = bytes;
-  }
-
   /** The next step, if there is one. Empty until the result of the last step is reported. */
   public Optional<BlockUpdate> next() {
     if (!isOpen() || underWay || waiting.isEmpty() && !looks) {
       return Optional.empty();
     }
-    acceptor.discardVotesUpTo(durableAtAll);
-    dropVotesForAbsentProcesses();
+    acceptor.discardVotesUpTo(retention.deletable());
+    retention.dropVotesForAbsentProcesses(acceptor, this::requestedBytes);
     // A checkpoint repeats all votes, so it must free more than it writes.
     if (bytes > Math.max(COMPACT_BYTES.in(node.settings()), 2 * acceptor.voteBytes())) {
       return Optional.of(compaction());
@@ -292,10 +263,10 @@ public final class PassiveAcceptorProxy {
       Message message = waiting.poll();
       stepBytes += voteBytes(message);
       if (message instanceof Accept accept) {
-        fitting(accept).ifPresent(this::onNext);
+        retention.fitting(acceptor, accept).ifPresent(this::onNext);
       } else {
         if (message instanceof StartBallot startBallot) {
-          makeRoom(startBallot.phase1c());
+          retention.makeRoom(acceptor, startBallot.phase1c());
           dropVotesOfEarlierEras(startBallot.phase1c());
         }
         onNext(message);
@@ -305,76 +276,13 @@ public final class PassiveAcceptorProxy {
       looks = false;
       collected.replies.addAll(state());
     }
-    if (probes || !collected.records.isEmpty() && recorded.before(durableAtAll)) {
-      recorded = durableAtAll; // so that the store deletes votes that nobody needs
-      collected.persist(new DurableRecord.DecidedUpTo(durableAtAll));
+    if (probes || !collected.records.isEmpty() && recorded.before(retention.deletable())) {
+      recorded = retention.deletable(); // so that the store deletes votes that nobody needs
+      collected.persist(new DurableRecord.DecidedUpTo(retention.deletable()));
     }
     collected.records.forEach(record -> bytes += sizeOf(record));
     underWay = true;
     return Optional.of(new BlockUpdate(ballot, collected.records, votesFrom));
-  }
-
-  /**
-   * A full acceptor votes no more, so it cannot keep everything for a process that stays away. That
-   * process finds a later first vote in phase 1, and must copy the log of a peer.
-   */
-  private void dropVotesForAbsentProcesses() {
-    long requested = durableAtAll.before(durableAtPresent) ? requestedBytes() : 0;
-    if (requested > 0 && (acceptor.voteCount() >= KEPT_VOTES.in(node.settings())
-        || acceptor.voteBytes() + requested > keptBytes())) {
-      durableAtAll = durableAtPresent;
-      acceptor.discardVotesUpTo(durableAtAll);
-    }
-  }
-
-  /** The votes are also in the heap, for each acceptor, and this key shrinks with the heap. */
-  private long keptBytes() {
-    long stream = node.settings().get(RegisterSettings.STREAM_BYTES);
-    return Math.max(LEAST_KEPT_BYTES, Math.min(stream, Phase1c.MAX_WINDOW_BYTES) / 2);
-  }
-
-  /**
-   * The first values of the request, as many as the store can hold. After an interruption the
-   * proposer also repeats values that were decided without this acceptor meanwhile, and all of them
-   * together may be too many. It sends the others again. A change of members uses the space that
-   * the store reserves for it, because only such a change may be able to empty the store.
-   */
-  private Optional<Accept> fitting(Accept request) {
-    int count = 0;
-    InstanceId instance = request.first();
-    for (Value value : request.values()) {
-      boolean voted = !durableAtAll.before(instance)
-          || acceptor.voteIn(request.ballot(), instance) != null;
-      long size = voted ? 0 : value.size() + VOTE_OVERHEAD;
-      if (size > room && value.kind() != Value.Kind.RECONFIGURE) {
-        break;
-      }
-      room -= size;
-      count++;
-      instance = instance.next();
-    }
-    if (count == request.values().size()) {
-      return Optional.of(request);
-    }
-    return count == 0 ? Optional.empty() : Optional.of(new Accept(request.ballot(),
-        request.first(), request.values().subList(0, count), request.decided()));
-  }
-
-  /**
-   * Old votes are kept until all leaders have their values, and after a restart nobody knows what
-   * an absent one has. If they leave no space for a 1c, nothing could be decided, not even that the
-   * absent one loses its vote. So those give way whose values are on the disk of this process.
-   */
-  private void makeRoom(Phase1c phase1c) {
-    long needed = 0;
-    InstanceId instance = phase1c.firstUndecided();
-    for (Value value : phase1c.safeValues()) {
-      needed += acceptor.vote(instance) == null ? value.size() + VOTE_OVERHEAD : 0;
-      instance = instance.next();
-    }
-    if (needed > Math.max(0, room)) {
-      durableAtAll = InstanceId.max(durableAtAll, durableHere);
-    }
   }
 
   /**
@@ -385,8 +293,8 @@ public final class PassiveAcceptorProxy {
   private void dropVotesOfEarlierEras(Phase1c phase1c) {
     if (configurations.active().compareTo(phase1c.era()) < 0
         && !phase1c.configuration().isAuxiliary(passive)) {
-      durableAtAll = InstanceId.max(durableAtAll, durableAtMost);
-      probes |= recorded.before(durableAtAll);
+      retention.dropSafeVotes();
+      probes |= recorded.before(retention.deletable());
     }
   }
 
@@ -476,7 +384,7 @@ public final class PassiveAcceptorProxy {
       known.put(node.self(), seenStore);
     }
     return acceptor.checkpoint(new LocalAcceptor.CheckpointContext(
-        0, false, known, configurations.eras(), Ballot.BOTTOM, durableAtAll));
+        0, false, known, configurations.eras(), Ballot.BOTTOM, retention.deletable()));
   }
 
   /** The step is done; {@code merged} is what the other processes have written. */
@@ -490,8 +398,8 @@ public final class PassiveAcceptorProxy {
     collected.records.forEach(this::noteDeletion);
     firstVote = InstanceId.max(firstVote, merged.firstVote());
     othersAdopted = Era.max(othersAdopted, merged.adopted());
-    MergedReply answer =
-        new MergedReply(context.incarnation(), merged, acceptor.adopted(), durableAtMost);
+    MergedReply answer = new MergedReply(
+        context.incarnation(), merged, acceptor.adopted(), retention.safeElsewhere());
     List<Message> replies = List.copyOf(collected.replies);
     boolean speaks = !ballot.equals(Ballot.BOTTOM) && !collected.records.isEmpty();
     boolean refused =

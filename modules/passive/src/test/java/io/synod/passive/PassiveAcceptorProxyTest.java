@@ -208,7 +208,7 @@ class PassiveAcceptorProxyTest {
 
   @Test
   void thePrefixOfAQuorumIsReported() {
-    one.passiveAcceptorProxy.durablePrefix(InstanceId.of(3), InstanceId.of(4));
+    one.passiveAcceptorProxy.retention().durablePrefix(InstanceId.of(3), InstanceId.of(4));
     assertThat(one.asks(startBallot(B1, Era.ZERO, 5)))
         .contains(new BallotStarted(B1, DISK, InstanceId.of(4)));
     Promise promise = (Promise) two.asks(prepare(B2)).get(0);
@@ -222,7 +222,7 @@ class PassiveAcceptorProxyTest {
     one.asks(accept(B1, 1, 1));
     StartBallot opening = startBallot(B1.nextForSameLeader(), ONE, 2);
     one.asks(opening);
-    one.passiveAcceptorProxy.durablePrefix(InstanceId.NONE, InstanceId.of(1));
+    one.passiveAcceptorProxy.retention().durablePrefix(InstanceId.NONE, InstanceId.of(1));
     assertThat(one.asks(opening))
         .contains(new BallotStarted(opening.ballot(), DISK, InstanceId.of(1)));
     Promise promise = (Promise) two.asks(prepare(B2)).get(0);
@@ -234,8 +234,8 @@ class PassiveAcceptorProxyTest {
   private InstanceId firstVoteAfterA1c(long room) {
     one.asks(startBallot(B1, Era.ZERO, 1));
     one.asks(accept(B1, 1, 1));
-    one.passiveAcceptorProxy.ownPrefix(InstanceId.of(1));
-    one.passiveAcceptorProxy.room(room);
+    one.passiveAcceptorProxy.retention().ownPrefix(InstanceId.of(1));
+    one.passiveAcceptorProxy.retention().room(room);
     one.asks(new StartBallot(new Phase1c(
         B1.nextForSameLeader(), Era.ZERO, ON_DISK, InstanceId.of(2), List.of(value(2)))));
     return ((Promise) two.asks(prepare(B2)).get(0)).firstVote();
@@ -296,7 +296,7 @@ class PassiveAcceptorProxyTest {
   void tooManyBytesAreKeptOnlyForTheProcessesThatKeepUp() {
     one.asks(startBallot(B1, Era.ZERO, 1));
     for (int i = 1; i <= LARGE + 2; i++) {
-      one.passiveAcceptorProxy.presentPrefix(InstanceId.of(i / 2));
+      one.passiveAcceptorProxy.retention().presentPrefix(InstanceId.of(i / 2));
       one.asks(large(i));
     }
     InstanceId first = InstanceId.of(LARGE / 2 + 1);
@@ -316,7 +316,8 @@ class PassiveAcceptorProxyTest {
     BlockUpdate last = one.passiveAcceptorProxy.next().orElseThrow();
     disk.write(N1, last);
     one.passiveAcceptorProxy.done(disk.read(N1, last));
-    one.passiveAcceptorProxy.durablePrefix(InstanceId.of(LARGE - 1), InstanceId.of(LARGE - 1));
+    one.passiveAcceptorProxy.retention()
+        .durablePrefix(InstanceId.of(LARGE - 1), InstanceId.of(LARGE - 1));
     one.passiveAcceptorProxy.onMessage(new ConfirmLeadership(B1, 1));
     BlockUpdate update = one.passiveAcceptorProxy.next().orElseThrow();
     assertThat(update.ballot()).isEqualTo(Ballot.BOTTOM);
@@ -368,11 +369,11 @@ class PassiveAcceptorProxyTest {
   void itVotesForAsManyValuesAsTheStoreCanHold() {
     one.asks(prepare(B1));
     one.asks(startBallot(B1, Era.ZERO, 1));
-    one.passiveAcceptorProxy.room(500);
+    one.passiveAcceptorProxy.retention().room(500);
     List<Value> values = List.of(Value.of(new byte[200]), Value.of(new byte[200]));
     assertThat(one.asks(new Accept(B1, InstanceId.FIRST, values, InstanceId.NONE)))
         .containsExactly(new Accepted(B1, DISK, InstanceId.FIRST));
-    one.passiveAcceptorProxy.room(500);
+    one.passiveAcceptorProxy.retention().room(500);
     assertThat(one.asks(new Accept(B1, InstanceId.FIRST, values, InstanceId.NONE)))
         .containsExactly(new Accepted(B1, DISK, InstanceId.of(2)));
   }
@@ -381,7 +382,7 @@ class PassiveAcceptorProxyTest {
   void aFullStoreStillVotesForAChangeOfMembers() {
     one.asks(prepare(B1));
     one.asks(startBallot(B1, Era.ZERO, 1));
-    one.passiveAcceptorProxy.room(0);
+    one.passiveAcceptorProxy.retention().room(0);
     Value change = new Reconfigure(
         Era.ZERO, new Configuration(List.of(Member.initial("n1", "n1:1")), "majority")).encode();
     List<Value> values = List.of(change, Value.of(new byte[1]));

@@ -177,10 +177,10 @@ public final class PassiveAcceptorDriver implements PassiveAcceptors {
         access.open(this::opened, () -> busy = false);
         return;
       }
-      passiveAcceptorProxy.durablePrefix(durableAtAll, durableAtMost);
-      passiveAcceptorProxy.ownPrefix(durableHere);
-      passiveAcceptorProxy.presentPrefix(durableAtPresent);
-      passiveAcceptorProxy.room(access.room(durableAtAll));
+      passiveAcceptorProxy.retention().durablePrefix(durableAtAll, durableAtMost);
+      passiveAcceptorProxy.retention().ownPrefix(durableHere);
+      passiveAcceptorProxy.retention().presentPrefix(durableAtPresent);
+      passiveAcceptorProxy.retention().room(access.room(durableAtAll));
       passiveAcceptorProxy.next().ifPresentOrElse(this::exchange, this::useNoteIfDue);
     }
 

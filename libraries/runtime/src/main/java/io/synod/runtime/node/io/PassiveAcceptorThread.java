@@ -223,16 +223,16 @@ final class PassiveAcceptorThread implements Runnable {
         store.prepareWrites();
       }
       DurablePrefix now = prefix;
-      passiveAcceptorProxy.durablePrefix(now.atAll, now.atMost);
-      passiveAcceptorProxy.ownPrefix(now.here);
-      passiveAcceptorProxy.presentPrefix(now.atPresent);
-      passiveAcceptorProxy.room(store.room(now.atAll));
+      passiveAcceptorProxy.retention().durablePrefix(now.atAll, now.atMost);
+      passiveAcceptorProxy.retention().ownPrefix(now.here);
+      passiveAcceptorProxy.retention().presentPrefix(now.atPresent);
+      passiveAcceptorProxy.retention().room(store.room(now.atAll));
       lookIfDue();
       Optional<BlockUpdate> update = passiveAcceptorProxy.next();
       while (update.isPresent() && !closed) {
         MergedBlocks merged = exchange(update.get());
         room = store.room(now.atAll); // before the answers, which allow further proposals
-        passiveAcceptorProxy.room(room);
+        passiveAcceptorProxy.retention().room(room);
         passiveAcceptorProxy.done(merged);
         countHandled();
         lastAccess = System.nanoTime();
