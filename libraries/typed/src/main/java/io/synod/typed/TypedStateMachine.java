@@ -4,7 +4,6 @@ import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.format.Feature;
 import io.synod.api.heap.HeapUse;
 import io.synod.api.log.Position;
-import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.NodeListener;
 import io.synod.api.node.OpenWork;
@@ -77,6 +76,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private final Supplier<Codec> codecOfLoop;
   private final Layout layout;
   private final OwnRelease release;
+  private final VersionActivation activation;
   private final InitialState origin;
   private final SnapshotWriter snapshots;
   private final Optional<SortedBytes.Store> disk;
@@ -92,8 +92,6 @@ public final class TypedStateMachine<S> implements StateMachine {
   private FormatHistory history = FormatHistory.EARLIER;
   /** As of the last snapshot that was written or restored. */
   private volatile long heapBytes;
-  /** Empty until the first note. */
-  private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
   private boolean besideOlderSynod;
 
@@ -115,6 +113,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     this.codecOfLoop = types.codecs().ofLoop();
     this.layout = Layout.of(types);
     this.release = new OwnRelease(types);
+    this.activation = new VersionActivation(layout, release);
     this.snapshots = new SnapshotWriter(types.codecs());
     InitialCopy copy = types.use(
         codec -> new InitialCopy(codec, new ReplicatedState(0, 1, new TreeMap<>(), initial)));
@@ -151,7 +150,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   public byte[] admit(byte[] command) {
     try {
       Object decoded = codecOfLoop.get().decode(Object.class, command, types.version());
-      if (agreement.isEmpty() && decoded instanceof Corrected<?, ?> corrected) {
+      if (activation.agreement().isEmpty() && decoded instanceof Corrected<?, ?> corrected) {
         return types.encode(corrected.forEarlierRule());
       }
       return decoded instanceof Command<?, ?> || decoded instanceof Announcement
@@ -183,7 +182,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   }
 
   private byte[] applyOrReject(Context context, ByteBuffer command) {
-    agreement.ifPresent(
+    activation.agreement().ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
     Object decoded = decode(command, context.logFormat());
     if (isOrdinary(decoded)) {
@@ -289,7 +288,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       return codecOfLoop.get().decode(Object.class, command, now.version(), logFormat);
     } catch (IllegalArgumentException e) {
       if (e.getCause() instanceof RefusedByApplicationException refused) {
-        release.refuses(refused, agreement.isPresent());
+        release.refuses(refused, activation.agreement().isPresent());
       }
       throw new CommandRejectedException("the command was not applied: " + e.getMessage());
     }
@@ -298,19 +297,9 @@ public final class TypedStateMachine<S> implements StateMachine {
   private void announce(Announcement announcement, int logFormat) {
     if (Feature.TRANSACTION_EXTENSIONS.isIn(logFormat) && guards.holdBackVersion()) {
       now = now.runs(announcement.replica(), announcement.version()); // the leader activates it
-    } else if (agreement.isEmpty()) {
-      advance(now.announced(announcement), agreement);
     } else {
-      ReplicatedState next = now.runs(announcement.replica(), announcement.version());
-      // The replica may know of a new member before the leader's note about it is in the log.
-      advance(next.activated(Math.min(
-          ready(next, agreement.get()), next.common(announcement.replicas()))), agreement);
+      advance(activation.announce(now, announcement));
     }
-  }
-
-  /** The highest version that all replicas have announced, and whose layout the log has. */
-  private static int ready(ReplicatedState state, Agreement agreed) {
-    return Math.min(state.common(agreed.replicas()), agreed.layout().version());
   }
 
   @Override
@@ -320,7 +309,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     }
     besideOlderSynod = !cluster.takesNotes();
     return besideOlderSynod ? Optional.empty()
-        : release.dueNote(now, cluster).or(() -> dueNote(cluster))
+        : release.dueNote(now, cluster).or(() -> activation.dueNote(now, cluster, guards))
             .or(() -> guards.dueNote(now.number(), cluster)).map(Note::encode);
   }
 
@@ -330,49 +319,23 @@ public final class TypedStateMachine<S> implements StateMachine {
     return release.expectsActivation(now, cluster) && !guards.holdBackVersion();
   }
 
-  private Optional<Note> dueNote(Cluster cluster) {
-    if (agreement.filter(known -> known.adopted() > known.highestAdopted()).isPresent()) {
-      return Optional.of(new Note.Adopted(agreement.get().adopted()));
-    } else if (!cluster.leads()) {
-      return Optional.empty();
-    }
-    List<String> replicas = cluster.replicas().stream().map(NodeId::name).toList();
-    Layout proposal = agreement
-        .map(known -> release.proposal(known.layout(), now.version(), cluster.logFormat()))
-        .orElse(layout);
-    boolean said = agreement.filter(known -> known.layout().equals(proposal)
-        && known.replicas().equals(replicas) && ready(now, known) <= now.version()).isPresent();
-    return said || proposal.version() > now.version() && guards.holdBackVersion()
-        ? Optional.empty() : Optional.of(new Note.OfLeader(proposal, replicas));
-  }
-
   @Override
   public void applyNote(ByteBuffer bytes) {
     Note note = Note.readFrom(new Input(bytes(bytes)));
-    if (note instanceof Note.Runs runs) {
-      now = now.runs(runs.replica(), runs.version());
-    } else if (note instanceof Note.LeasesEnded ended) {
+    if (note instanceof Note.LeasesEnded ended) {
       guards.apply(ended);
     } else if (note instanceof Note.Waiting waiting) {
       guards.apply(waiting);
-    } else if (note instanceof Note.Adopted report) {
-      agreement = agreement.map(known -> known.next(report));
-      agreement.ifPresent(release::requireAllCommands);
-    } else if (note instanceof Note.OfLeader leader
-        && leader.layout().version() >= now.version()) { // an older leader has stopped by now
-      Agreement next = agreement.map(known -> known.next(leader, now.version()))
-          .orElseGet(() -> new Agreement(leader.layout(), leader.replicas(), now.number(), 0));
-      advance(now.activated(ready(now, next)), Optional.of(next));
+    } else {
+      advance(activation.apply(now, note));
     }
   }
 
-  private void advance(ReplicatedState state, Optional<Agreement> agreed) {
-    release.requireFit(state.version(), agreed);
+  private void advance(ReplicatedState state) {
     if (state.version() != now.version()) {
       guards = new Guards(types, state);
     }
     now = state;
-    agreement = agreed.map(known -> known.sharing(layout));
   }
 
   @Override
@@ -468,13 +431,14 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (disk.isPresent()) { // tables in the heap are checked while they are encoded
       SnapshotWriter.requireActive(tables.version(), now.version());
     }
-    if (agreement.isEmpty() && allowedValues != AllowedValues.FULL
+    if (activation.agreement().isEmpty() && allowedValues != AllowedValues.FULL
         && history == FormatHistory.EARLIER) {
       return snapshots.captureEarliest(now, besideOlderSynod, disk.isPresent());
     }
     boolean isComparing = Inspection.isComparing();
-    SnapshotWriter.Captured rest = snapshots.capture(now, agreement.map(Agreement::encode),
-        allowedValues, isComparing ? FormatHistory.EARLIER : history, !isComparing);
+    SnapshotWriter.Captured rest = snapshots.capture(
+        now, activation.agreement().map(Agreement::encode), allowedValues,
+        isComparing ? FormatHistory.EARLIER : history, !isComparing);
     return out -> heapBytes = rest.writeTo(out);
   }
 
@@ -523,7 +487,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       release.requireFit(reader.version(), agreed);
       releaseState();
       SnapshotReader.Restored restored = reader.state(types.codecs());
-      advance(restored.state(), agreed);
+      advance(activation.adopt(restored.state(), agreed));
       allowedValues = restored.allowed();
       history = restored.history();
       heapBytes = restored.heapBytes();
