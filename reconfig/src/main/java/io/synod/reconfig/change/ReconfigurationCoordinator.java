@@ -16,16 +16,13 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
-import io.synod.api.model.Incarnation;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.peers.fitness.Fitness;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.ChangeSettings;
@@ -33,12 +30,10 @@ import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Runs changes of configuration at the leader, one at a time: new members catch up first, then the
@@ -66,6 +61,7 @@ public final class ReconfigurationCoordinator {
   private final WeakLeaderElection election;
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
+  private final ChangeObstacles.Leader leader;
   private final DecidedChanges decided;
   private final MasterInspection inspection;
   private final MemberInspection members;
@@ -89,6 +85,7 @@ public final class ReconfigurationCoordinator {
 
   private final class Change {
     private final JoiningMembers joiningMembers;
+    private final ChangeObstacles obstacles;
     private final ChangeRequest request;
     private final long begun;
     private final long deadline;
@@ -114,6 +111,8 @@ public final class ReconfigurationCoordinator {
           + context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT);
       this.request = request;
       this.before = configurations.known(expected).orElse(wanted);
+      this.obstacles = new ChangeObstacles(
+          leader, expected, before, joiningMembers, request.kind(), this::since);
     }
 
     long since() {
@@ -137,8 +136,10 @@ public final class ReconfigurationCoordinator {
     this.election = layers.election();
     this.broadcast = layers.broadcast();
     this.tracker = tracker;
+    this.leader =
+        new ChangeObstacles.Leader(context.self(), configurations, tracker, members, node);
     this.decided = new DecidedChanges(context, layers.configurations(), layers.quorums(), tracker,
-        this::answers);
+        leader::answers);
     this.inspection = new MasterInspection(context, configurations, election, formats);
   }
 
@@ -314,19 +315,9 @@ public final class ReconfigurationCoordinator {
   private void tick() {
     if (running != null && running.stage instanceof Preparing) {
       running.joiningMembers.tick();
-      askAuxiliariesIfNeeded(running);
+      running.obstacles.askAuxiliariesIfNeeded();
     }
     advance();
-  }
-
-  /** They report only on request, and a read quorum may need them. */
-  private void askAuxiliariesIfNeeded(Change change) {
-    Configuration wanted = change.joiningMembers.wanted();
-    Predicate<NodeId> inReserve = change.before::isAuxiliary;
-    if (!change.before.auxiliaries().isEmpty() && obstacle(change).isPresent()
-        && rules().obstacle(wanted, inReserve.or(id -> answers(id, change))).isEmpty()) {
-      tracker.askAuxiliaries(Collections.singleton(context.self()));
-    }
   }
 
   private void advance() {
@@ -376,7 +367,8 @@ public final class ReconfigurationCoordinator {
       end(change, unavailable(awaited + "; nothing was changed"));
       return;
     }
-    String lacks = whatLacks(change);
+    String lacks = change.obstacles.first()
+        .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
     change.doing = lacks.isEmpty() ? awaited : lacks;
     List<Member> unheard = change.since() < GONE_NANOS
         ? List.of() : change.joiningMembers.unheard();
@@ -390,8 +382,7 @@ public final class ReconfigurationCoordinator {
     } else if (change.doing.isEmpty()) {
       proposeOrHandOver(change);
     } else if (change.overdue() || change.since() >= GONE_NANOS
-        && change.joiningMembers.ready()
-        && obstacle(change).or(() -> obstacleToDecide(change)).isPresent()) {
+        && change.joiningMembers.ready() && change.obstacles.lacksQuorum()) {
       end(change, unavailable("not in time: " + change.doing));
     }
   }
@@ -459,61 +450,13 @@ public final class ReconfigurationCoordinator {
     }
   }
 
-  /** The reason why the change cannot be proposed yet; empty if there is none. */
-  private String whatLacks(Change change) {
-    if (!change.joiningMembers.ready()) {
-      return change.joiningMembers.behind();
-    }
-    // Members that were heard a moment ago need time to answer, and no advice to start them.
-    return obstacle(change)
-        .map(any -> rules().obstacle(change.before, change.joiningMembers.wanted(), this::answers)
-            .orElse("waiting for the members to answer"))
-        .or(() -> obstacleToDecide(change))
-        .or(() -> missingFounders(change.joiningMembers.resolved()))
-        .or(change.joiningMembers::withoutService)
-        .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
-  }
-
-  private Optional<String> obstacleToDecide(Change change) {
-    return change.request.kind().asksMembers() && change.expected.equals(configurations.active())
-        ? rules().obstacleToDecide(change.before, tracker.detector()::isAlive) : Optional.empty();
-  }
-
-  private Optional<String> obstacle(Change change) {
-    return rules()
-        .obstacle(change.before, change.joiningMembers.wanted(), id -> answers(id, change));
-  }
-
-  /**
-   * Operators change members right after a failure, so an earlier report proves nothing. Automation
-   * has just counted the members itself.
-   */
-  private boolean answers(NodeId id, Change change) {
-    return answers(id) && (!change.request.kind().asksMembers()
-        || tracker.detector().hasReportedSince(id, change.since()));
-  }
-
-  private boolean answers(NodeId id) {
-    return tracker.detector().isAlive(id)
-        && Fitness.votesForChange(node.facts().factsOf(id).given(Role.ACCEPTOR));
-  }
-
-  /** After the change, those that have not met would take each other for emptied members. */
-  private Optional<String> missingFounders(Configuration target) {
-    List<NodeId> founders = target.members().stream()
-        .filter(m -> m.role() == Role.ACCEPTOR && m.incarnation().equals(Incarnation.FIRST_STORE))
-        .map(Member::id).filter(id -> !answers(id)).toList();
-    return founders.isEmpty() || target.ids().stream().noneMatch(tracker::isFounding)
-        ? Optional.empty() : Optional.of(
-            "the initial members have not all met yet: start " + founders + ", or remove them");
-  }
-
   /** Another member makes a change that removes this node, or whose address nobody has tried. */
   private void proposeOrHandOver(Change change) {
     NodeId self = context.self();
     Configuration wanted = change.joiningMembers.wanted();
     List<Member> others = change.before.members().stream()
-        .filter(m -> !m.id().equals(self) && m.role().learns() && answers(m.id())).toList();
+        .filter(m -> !m.id().equals(self) && m.role().learns() && leader.answers(m.id()))
+        .toList();
     boolean leaves = !wanted.mayLead(self) && change.before.mayLead(self);
     boolean untried = change.joiningMembers.moves(self) && change.request.comesFrom(self)
         && !others.isEmpty();
@@ -522,7 +465,7 @@ public final class ReconfigurationCoordinator {
         .map(Member::id).filter(configurations.activeConfiguration()::mayLead).toList();
     boolean handsOver = leaves || untried && rules().node().fixedLeader().isEmpty();
     Optional<NodeId> successor = handsOver
-        && !rules().tolerance(change.before).dependsOn(self, this::answers)
+        && !rules().tolerance(change.before).dependsOn(self, leader::answers)
         ? node.handover().toOneOf(
             staying, "the change " + (leaves ? "removes" : "moves") + " this node")
         : Optional.empty();
