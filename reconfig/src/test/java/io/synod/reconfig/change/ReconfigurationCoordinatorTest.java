@@ -17,116 +17,19 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
-import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
-import io.synod.api.model.Role;
-import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
-import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.api.register.PassiveAcceptors;
-import io.synod.api.transport.PeerAddress;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.reconfig.ChangeSettings;
-import io.synod.reconfig.log.LogReconfigPlugin;
-import io.synod.testkit.fake.FakeBroadcast;
-import io.synod.testkit.fake.FakeElection;
 import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.Majorities;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A change of members is completed, or refused with a reason and without an effect. */
-@SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
-class ReconfigurationCoordinatorTest {
-  private static final Era ONE = new Era(1);
-  private static final Incarnation FOUND = new Incarnation(2);
-  private static final Incarnation WIPED = new Incarnation(22);
-  private static final Incarnation FOURTH = new Incarnation(4);
-  private static final Configuration WANTED = LayerHarness.members("n1", "n2", "n4");
-  private static final Settings SETTINGS = Settings.DEFAULTS
-      .with(ChangeSettings.MEMBERSHIP_TIMEOUT, Duration.ofSeconds(1))
-      .with(FlexiblePlugin.READ, 1).with(FlexiblePlugin.WRITE, 1);
-
-  private final LayerHarness harness = new LayerHarness();
-  private final FakeBroadcast broadcast = new FakeBroadcast();
-  private final FakeElection election = new FakeElection();
-  private final NodeContext context = harness.context(SETTINGS);
-  private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
-  private final Map<NodeId, Incarnation> seenStores = new TreeMap<>(Map.of(N2, FOUND));
-  private final List<ChangeOutcome> outcomes = new ArrayList<>();
-  private Ballot ballot = new Ballot(1, N1, 0);
-  private final List<NodeId> leftBehind = new ArrayList<>();
-  private Map<NodeId, PeerAddress> addresses;
-  private ActiveConfiguration tracker;
-  private ReconfigurationCoordinator reconfiguration;
-
-  @BeforeEach
-  void leading() {
-    tracker =
-        new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false,
-            book -> addresses = book, PassiveAcceptors.NONE);
-    tracker.start();
-    reconfiguration = reconfiguration(context);
-    broadcast.leading(true);
-    broadcast.decided(9);
-    broadcast.heard(N2, 9, FOUND, Era.ZERO);
-    broadcast.heard(N3, 9, new Incarnation(3), Era.ZERO);
-  }
-
-  private ReconfigurationCoordinator reconfiguration(NodeContext withTimeout) {
-    FlexiblePlugin flexible = new FlexiblePlugin();
-    return Coordinators.of(
-        withTimeout,
-        new ProtocolStack(
-            withTimeout, true, true,
-            configuration -> configuration.quorum().equals(flexible.name())
-                ? flexible.create(configuration.acceptors(), SETTINGS)
-                : Majorities.of(context).apply(configuration.quorum().equals("own")
-                    ? configuration.quorum("majority") : configuration),
-            configurations, null, null, BallotOnly.of(() -> ballot), election, broadcast, null,
-            null),
-        tracker, leftBehind::contains);
-  }
-
-  private void change(Configuration wanted) {
-    reconfiguration.change(Era.ZERO, wanted, outcomes::add);
-    harness.advance(100);
-  }
-
-  private void activate(Era era, Configuration configuration) {
-    configurations.activate(era, configuration);
-    tracker.activated(era, configuration);
-  }
-
-  private String refusal() {
-    assertThat(outcomes).hasSize(1);
-    assertThat(broadcast.changes()).as("nothing was proposed").isEmpty();
-    assertThat(broadcast.joiningNodes()).as("nobody is told of decisions for it").isEmpty();
-    assertThat(configurations.latestDecided()).isEqualTo(Era.ZERO);
-    return ((ChangeOutcome.Refused) outcomes.get(0)).reason();
-  }
-
-  /** What was proposed is chosen. */
-  private Configuration chosen() {
-    assertThat(broadcast.changes()).hasSize(1);
-    Reconfigure proposed = broadcast.changes().get(0);
-    configurations.decided(proposed.encode());
-    return proposed.configuration();
-  }
-
-  private void recorded(NodeId id, Incarnation store) {
-    broadcast.heard(id, 9, store, ONE);
-    harness.advance(100);
-  }
-
+class ReconfigurationCoordinatorTest extends CoordinatorFixture {
   @Test
   void onlyTheLeaderChangesMembers() {
     broadcast.leading(false);
@@ -235,128 +138,6 @@ class ReconfigurationCoordinatorTest {
     recorded(N3, new Incarnation(3));
     assertThat(outcomes).singleElement().isInstanceOf(ChangeOutcome.Active.class);
     assertThat(broadcast.changes()).as("nothing is proposed again").isEmpty();
-  }
-
-  @Test
-  void aNewMemberThatDoesNotCatchUpIsRefused() {
-    broadcast.heard(N4, 8, FOURTH, Era.ZERO);
-    change(WANTED);
-    harness.advance(1000);
-    assertThat(refusal()).isEqualTo("not in time: waiting for new members to catch up:"
-        + " n4 has learned up to instance 8 of 9");
-  }
-
-  @Test
-  void aNewMemberCanJoinWhileTheLogGrows() {
-    broadcast.heard(N4, 9, FOURTH, Era.ZERO);
-    reconfiguration.change(Era.ZERO, WANTED, outcomes::add);
-    for (int i = 10; i < 40; i++) {
-      broadcast.decided(i);
-      broadcast.heard(N4, i - 1L, FOURTH, Era.ZERO);
-      harness.advance(20);
-    }
-    assertThat(broadcast.changes()).hasSize(1);
-  }
-
-  @Test
-  void existingMembersNeedNotCatchUp() {
-    broadcast.heard(N2, 1, FOUND, Era.ZERO);
-    change(LayerHarness.members("n1", "n2"));
-    assertThat(broadcast.changes()).hasSize(1);
-  }
-
-  @Test
-  void aLearnerIsNotWaitedFor() {
-    List<Member> members = new ArrayList<>(THREE.members());
-    members.add(new Member(
-        N4, Incarnation.FIRST_STORE, URI.create("node://n4:1"), Role.LEARNER));
-    change(new Configuration(members, "majority"));
-    assertThat(broadcast.changes()).hasSize(1);
-  }
-
-  @Test
-  void aChangeNamesOnlyTheStoresOfNewMembers() {
-    broadcast.heard(N4, 9, FOURTH, Era.ZERO);
-    change(WANTED);
-    Configuration proposed = chosen();
-    assertThat(proposed.member(N4).orElseThrow().incarnation()).isEqualTo(FOURTH);
-    assertThat(proposed.member(N2)).isEqualTo(THREE.member(N2));
-  }
-
-  @Test
-  void theNewStoreOfAMemberIsNamedWhenItHasCaughtUp() {
-    broadcast.heard(N2, 8, WIPED, Era.ZERO);
-    change(THREE);
-    assertThat(broadcast.changes()).as("its new store has not caught up").isEmpty();
-    broadcast.heard(N2, 9, WIPED, Era.ZERO);
-    harness.advance(20);
-    Configuration proposed = chosen();
-    assertThat(proposed.member(N2).orElseThrow().incarnation()).isEqualTo(WIPED);
-    assertThat(proposed.member(N3)).isEqualTo(THREE.member(N3));
-  }
-
-  /** As after the loss of a disk: n2 is to get the vote with the store that answers now. */
-  private void replaceN2ByItself() {
-    Change change = new Change.Replace(N2, Seat.of(THREE.member(N2).orElseThrow()));
-    reconfiguration.change(Era.ZERO, change.applyTo(THREE), outcomes::add);
-  }
-
-  @Test
-  void aReplacementWaitsForTheNewStore() {
-    broadcast.silent(N2);
-    replaceN2ByItself();
-    harness.advance(500);
-    assertThat(outcomes).isEmpty();
-    assertThat(broadcast.changes()).as("only the old store was heard, before").isEmpty();
-    broadcast.heard(N2, 9, FOUND, Era.ZERO);
-    broadcast.speaks(N2);
-    harness.advance(100);
-    assertThat(broadcast.changes()).as("the old store still answers").isEmpty();
-    broadcast.heard(N2, 9, WIPED, Era.ZERO);
-    harness.advance(20);
-    assertThat(chosen().member(N2).orElseThrow().incarnation()).isEqualTo(WIPED);
-  }
-
-  @Test
-  void aReplacementByTheSameStoreIsRefused() {
-    reconfiguration = reconfiguration(harness.context(
-        SETTINGS.with(ChangeSettings.MEMBERSHIP_TIMEOUT, Duration.ofMinutes(5))));
-    replaceN2ByItself();
-    harness.advance(3_100);
-    assertThat(refusal()).isEqualTo("this would change nothing: [n2] answers with the store that"
-        + " already has the vote");
-  }
-
-  @Test
-  void aMemberKeepsItsStoreAtANewAddress() {
-    Change change = new Change.Replace(N2, Seat.parse("n2@elsewhere:1"));
-    change(change.applyTo(THREE));
-    Configuration proposed = chosen();
-    assertThat(proposed.member(N2).orElseThrow().displayAddress()).isEqualTo("elsewhere:1");
-    assertThat(proposed.member(N2).orElseThrow().incarnation()).isEqualTo(Incarnation.FIRST_STORE);
-  }
-
-  @Test
-  void aReportFromTheFormerAddressOfAPassiveAcceptorNamesNoStore() {
-    NodeId disk = NodeId.of("d1");
-    Configuration before = new Change.Add(Seat.parse("d1@disk:///old")).applyTo(THREE);
-    tracker.reachable(before);
-    broadcast.heard(disk, 0, FOUND, Era.ZERO);
-    broadcast.silent(disk);
-    assertThat(tracker.store(disk)).contains(FOUND);
-
-    tracker.reachable(new Change.Replace(disk, Seat.parse("d1@disk:///new")).applyTo(before));
-
-    assertThat(tracker.store(disk)).isEmpty();
-  }
-
-  @Test
-  void anEraWithTheOldStoreIsNotTheReplacement() {
-    configurations.decided(new Reconfigure(Era.ZERO, THREE).encode());
-    configurations.activate(ONE, configurations.configuration(ONE));
-    replaceN2ByItself();
-    assertThat(outcomes)
-        .containsExactly(new ChangeOutcome.Refused("the last era is 1, not 0", BUSY));
   }
 
   @Test
