@@ -4,8 +4,10 @@ import io.synod.api.Internal;
 import io.synod.compatibility.surface.JavaTypes;
 import io.synod.compatibility.surface.Listing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -20,6 +22,7 @@ final class BoundaryRules {
   private static final Pattern TOP_LEVEL_NAME =
       Pattern.compile("\\bio\\.synod(?!\\.examples\\.)(?:\\.[a-z]\\w*)+\\.[A-Z]\\w*");
   private static final Pattern SIMPLE_NAME = Pattern.compile("(?<![\\w.])[A-Z]\\w*");
+  private static final Pattern NESTED_NAME = Pattern.compile("\\b(?=([A-Z]\\w*\\.[A-Z]\\w*))");
   private static final Pattern OWN_NAME = Pattern.compile(
       "\\b(?:(?:class|interface|record|enum)\\s+|import\\s+[\\w.]+\\.)([A-Z]\\w*)");
   private static final Pattern WHOLE_PACKAGE =
@@ -35,10 +38,17 @@ final class BoundaryRules {
 
   private final PublishedTypes types;
   private final Map<String, List<Class<?>>> bySimpleName;
+  /** The nested types that are marked as internal, by names such as {@code Outer.Inner}. */
+  private final Map<String, Class<?>> markedNested = new HashMap<>();
 
   BoundaryRules(PublishedTypes types) {
     this.types = types;
     this.bySimpleName = types.all().stream().collect(Collectors.groupingBy(Class::getSimpleName));
+    for (Class<?> outer : types.stable()) {
+      Stream.of(outer.getNestMembers()).filter(type -> type.isAnnotationPresent(Internal.class))
+          .forEach(type -> markedNested.put(
+              type.getEnclosingClass().getSimpleName() + "." + type.getSimpleName(), type));
+    }
   }
 
   Set<String> everyPackageIsMarked() {
@@ -82,13 +92,17 @@ final class BoundaryRules {
     Set<String> found = new TreeSet<>();
     for (SourceFile file : files) {
       List<Class<?>> named = new ArrayList<>();
+      String code = "";
       if (file.name().endsWith(".md")) {
-        named.addAll(named(JAVA_BLOCK.matcher(file.text()).results()
-            .map(block -> JavaText.codeOnly(block.group(1))).collect(Collectors.joining()), true));
+        code = JAVA_BLOCK.matcher(file.text()).results()
+            .map(block -> JavaText.codeOnly(block.group(1))).collect(Collectors.joining());
+        named.addAll(named(code, true));
       } else if (file.isJava() && file.path().startsWith("examples/")) {
-        String code = JavaText.codeOnly(file.text());
+        code = JavaText.codeOnly(file.text());
         named.addAll(named(code, WHOLE_PACKAGE.matcher(code).find()));
       }
+      NESTED_NAME.matcher(code).results().map(name -> markedNested.get(name.group(1)))
+          .filter(Objects::nonNull).forEach(named::add);
       named.stream().filter(type -> !PublishedTypes.isStable(type))
           .forEach(type -> found.add(file.path() + " names " + internal(type)));
     }

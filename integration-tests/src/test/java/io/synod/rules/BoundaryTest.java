@@ -86,11 +86,12 @@ class BoundaryTest {
         new SourceFile("examples/Star.java", "import io.synod.codec.*; class A { KryoCodec c; }"),
         new SourceFile("examples/Server.java", "class A { io.synod.server.Main main; }"),
         new SourceFile("examples/Own.java", "/* io.synod.codec.KryoCodec */ class A { Keys k; }"),
+        new SourceFile("examples/Nested.java", "class A { ChangePlan.SiteLoss loss; }"),
         new SourceFile("docs/block.md", "```java\nnew KryoCodec();\n```"),
         new SourceFile("docs/own.md", "`KryoCodec`\n```java\nrecord Keys(Node n) {}\n```"))))
         .extracting(found -> found.substring(0, found.indexOf(' ')))
         .containsExactlyInAnyOrder("examples/Import.java", "examples/Star.java",
-            "examples/Server.java", "docs/block.md");
+            "examples/Server.java", "examples/Nested.java", "docs/block.md");
   }
 
   @Test
