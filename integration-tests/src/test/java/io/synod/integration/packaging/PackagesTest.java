@@ -60,11 +60,9 @@ class PackagesTest {
   }
 
   @Test
-  void theArchiveOfPluginsAddsRocksDbAsTheReadmeSays() throws Exception {
+  void theArchiveHasTheStorageRocksDbAndAcceptsASecondCopy() throws Exception {
     Path home = unpack("rocksdb");
-    assertThat(home.resolve("README.md")).content().contains("synod_plugins-VERSION.tar.gz");
-    assertThat(run("cd rocksdb; ! SYNOD_STORAGE=rocksdb bin/synod check-config conf/* 2>&1"))
-        .contains("synod_plugins");
+    run("cd rocksdb; SYNOD_STORAGE=rocksdb bin/synod check-config conf/*");
     run("tar -C rocksdb -xzf " + packages + "/synod_plugins-*.tar.gz");
     setAndStop(home, FreePorts.find(3), "first",
         Map.of("SYNOD_STORAGE", "rocksdb", "SYNOD_JAVA_OPTS", "-Xmx2g -XX:+UseZGC"));

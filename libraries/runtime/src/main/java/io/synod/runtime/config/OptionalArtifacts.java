@@ -19,8 +19,6 @@ final class OptionalArtifacts {
       "s3", "synod-storage-s3",
       "etcd", "synod-storage-etcd",
       "kubernetes", "synod-storage-kubernetes");
-  /** See {@code apps/packaging/build-packages}. */
-  private static final String NOT_IN_PACKAGES = "rocksdb";
 
   private OptionalArtifacts() {}
 
@@ -31,8 +29,7 @@ final class OptionalArtifacts {
   static String hint(String plugin, Collection<String> known) {
     String artifact = ARTIFACTS.get(plugin);
     return artifact == null ? SpellingHints.hint(plugin, known) + inFatJar()
-        : "; add the dependency io.synod:" + artifact + (plugin.equals(NOT_IN_PACKAGES)
-            ? ", or, for an installed server, unpack the archive synod_plugins" : "");
+        : "; add the dependency io.synod:" + artifact;
   }
 
   private static String inFatJar() {
