@@ -33,6 +33,15 @@ final class TidyRules {
               + "((Concurrent|Linked|Tree|Hash|Enum|Identity|Weak|Array|CopyOnWrite)\\w*"
               + "(Map|Set|List|Deque|Queue)|Atomic\\w+|LongAdder|StringBuilder|Random)\\b");
 
+  /** A search in the text of an error, at once or through a variable (group 1). */
+  private static final Pattern ERROR_TEXT = Pattern.compile(
+      "(?s)(?:\\b(?:getMessage|detail|reason)\\(\\)\\)?"
+          + "|String (\\w+) =[^;]*getMessage\\(\\)[^;]*;.{0,500}?\\b\\1)"
+          + "\\s*\\.(?:contains|startsWith|endsWith|matches)\\(");
+  /** These read errors of Jackson, the JVM and Redis, whose kinds have no types. */
+  private static final Set<String> OF_FOREIGN_ERRORS =
+      Set.of("JsonBody.java", "MemoryNeeds.java", "MasterServers.java", "RedisSession.java");
+
   private static final Pattern MACHINE_PATH =
       Pattern.compile("(?<![\\w.])/(?:work|root|home)/[\\w.~-]");
 
@@ -99,6 +108,10 @@ final class TidyRules {
         && !Set.of("apps/commands", "apps/server", "apps/tools").contains(file.module())
         && !OF_THE_PROCESS.contains(file.name())) {
       refuse(code, MUTABLE_CONSTANT, "static state: two nodes must fit into one JVM");
+    }
+    if (file.isMainJava() && !file.module().startsWith("testkit/") // it checks what texts say
+        && !OF_FOREIGN_ERRORS.contains(file.name())) {
+      refuse(code, ERROR_TEXT, "decides by the text of an error: use a type, or KnownError");
     }
     suppressionsHaveReasons();
     if (!file.isForeign()) {

@@ -90,6 +90,18 @@ class TidyRulesTest {
     assertThat(check(MAIN, field)).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "return e.getMessage().contains(KEY);",
+        "return refused.detail()\n.startsWith(KEY);",
+        "String text = String.valueOf(e.getMessage());\n return text.contains(KEY);"
+      })
+  void refusesDecisionsByTheTextOfAnErrorOutsideTests(String text) {
+    assertThat(check(MAIN, text)).containsExactly("1 decides by the text of an error");
+    assertThat(check(TEST, text)).isEmpty();
+  }
+
   @Test
   void refusesPathsOfOneMachine() {
     for (String directory : List.of("work", "root", "home")) {

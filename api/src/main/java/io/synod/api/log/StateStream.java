@@ -92,8 +92,7 @@ public final class StateStream extends PieceStream {
       next = answer.next();
       return answer.commands().get(0).command();
     } else if (outcome instanceof LogOutcome.Refused refused) {
-      throw new RefusedException(refused.detail().contains(BEGIN.cluster())
-          ? "the release of this node cannot send its state: upgrade Synod" : refused.detail());
+      throw new RefusedException(refused.detail());
     } else if (outcome instanceof LogOutcome.Unavailable unavailable) {
       throw new IOException("the state cannot be read now: " + unavailable.detail());
     }

@@ -32,6 +32,8 @@ public enum KnownError {
   /** A host has got a request for a replica that names no group. */
   NEEDS_GROUP(String::contains, "this is a host of many groups"),
 
+  /** A node that is too old to send its state has taken the request for a read of the log. */
+  NO_STATE_STREAM(String::startsWith, "the position is of cluster '(state 1)'"),
   /** A typed state machine cannot decode a command. */
   UNDECODABLE(String::contains, "the bytes are no "),
   /** A command has had no effect because of the leases of caches. */

@@ -23,6 +23,8 @@ class KnownErrorTest {
       "UNKNOWN_CHANGE | unknown kind of change 'variant'",
       "UNKNOWN_PATH | there is no /backup/cut; known paths: /status",
       "NEEDS_GROUP | this is a host of many groups: name one with --group",
+      "NO_STATE_STREAM | the position is of cluster '(state 1)', but this is 'orders'. Begin again"
+          + " with a copy of the state",
       "UNDECODABLE | the bytes are no Command of this application",
       "LEASED | clients may have cached what this command changes: submit it with a TypedClient or"
           + " a LeaseClient, which revoke their leases",

@@ -3,6 +3,7 @@ package io.synod.client.core;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.message.KnownError;
 import io.synod.api.transport.PeerAddress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ final class PendingLogRead extends Question<LogOutcome> {
 
   @Override
   LogOutcome failed(String detail) {
-    return new LogOutcome.Refused(detail);
+    return new LogOutcome.Refused(KnownError.of(detail) == KnownError.NO_STATE_STREAM
+        ? "the release of this node cannot send its state: upgrade Synod" : detail);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
+import io.synod.api.log.StateStream;
 import io.synod.api.message.ClientMessage.Pong;
 import io.synod.api.message.ClientMessage.Query;
 import io.synod.api.message.ClientMessage.QueryResult;
@@ -15,7 +16,7 @@ import io.synod.api.replication.ReadOutcome;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Reads of the log at a node of release a8a64b76, which answers each ping with a pong. */
+/** Reads of the log at nodes of earlier releases. a8a64b76 answers each ping with a pong. */
 class LogReadsTest {
   private final ClientHarness harness = new ClientHarness();
 
@@ -39,6 +40,15 @@ class LogReadsTest {
         .allMatch(link -> link.all(ReadLog.class).isEmpty());
     assertThat(outcome.getNow(null)).isInstanceOfSatisfying(LogOutcome.Unavailable.class,
         none -> assertThat(none.detail()).contains("earlier release"));
+  }
+
+  @Test
+  void aReleaseThatCannotSendItsStateIsNamed() {
+    var pending = new PendingLogRead(StateStream.BEGIN, 1, 0);
+    assertThat(pending.failed("the position is of cluster '(state 1)', but this is 'a'").toString())
+        .contains("upgrade Synod");
+    assertThat(pending.failed("the position is of cluster 'b', but this is 'a'").toString())
+        .doesNotContain("upgrade Synod");
   }
 
   @Test

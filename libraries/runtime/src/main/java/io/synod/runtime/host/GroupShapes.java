@@ -69,14 +69,14 @@ final class GroupShapes {
 
   /** The result refuses what only some numbers or releases of hosts cannot have. */
   Administration.Shapes ofNew(GroupSpec spec) {
-    ComposedVariant variant = refusing("", () -> host.variant(spec.variant()));
+    ComposedVariant variant = refusing(() -> host.variant(spec.variant()));
     return made.computeIfAbsent(List.of(spec.variant(), variant, spec.copies(), spec.passives()),
         first -> ofNew(spec, variant));
   }
 
   /** For a group whose quorums need sites. It has all its copies from the start. */
   Administration.Shapes ofNew(GroupSpec spec, Zones zones) {
-    ComposedVariant variant = refusing("", () -> host.variant(spec.variant()));
+    ComposedVariant variant = refusing(() -> host.variant(spec.variant()));
     spec.passives().forEach(this::refuseUnlessAllowed);
     Map<String, String> chosen = keys.chosenBy(variant);
     HostedVariant hosted = hosted(spec.variant(), chosen);
@@ -148,7 +148,7 @@ final class GroupShapes {
         .filter(key -> key.getValue().written()
             && key.getValue().value().equals(chosen.get(key.getKey()))) // a request may replace it
         .map(Map.Entry::getKey).collect(Collectors.toSet());
-    return checked(shape.with(refusing(cannotHave(shape), () -> keys.of(shape.variant(), variant,
+    return checked(shape.with(refusing(shape, () -> keys.of(shape.variant(), variant,
         host.named(given), configs.resolve(shape, given, written).config(), written))));
   }
 
@@ -192,7 +192,7 @@ final class GroupShapes {
       Shape before, HostChange.Configure change, IntFunction<List<List<String>>> choices) {
     ResolvedVariant old = before.resolved().orElseThrow();
     Optional<ComposedVariant> variant =
-        change.variant().map(name -> refusing("", () -> host.variant(name)));
+        change.variant().map(name -> refusing(() -> host.variant(name)));
     Map<String, String> chosen = new HashMap<>(variant.map(keys::chosenBy).orElseGet(old::keys));
     change.quorum().map(keys::ofQuorum).ifPresent(chosen::putAll);
     HostedVariant hosted = hosted(change.variant().orElse(before.variant()), chosen);
@@ -261,7 +261,7 @@ final class GroupShapes {
 
   /** The roles follow from the plugins, before any configuration can be resolved. */
   private HostedVariant hosted(String name, Map<String, String> chosen) {
-    Map<Slot, Plugin> plugins = refusing("", () -> host.named(chosen));
+    Map<Slot, Plugin> plugins = refusing(() -> host.named(chosen));
     boolean auxiliaries = plugins.get(Slot.QUORUM) instanceof Plugins.Quorum quorum
         && QuorumTraits.expectsAuxiliaries(
             members -> quorum.create(members, settings(quorum, chosen)), quorum.name());
@@ -293,7 +293,7 @@ final class GroupShapes {
   }
 
   private GroupConfigs.Template template(Shape shape) {
-    return refusing(cannotHave(shape), () -> configs.template(shape));
+    return refusing(shape, () -> configs.template(shape));
   }
 
   private static String cannotHave(Shape shape) {
@@ -304,14 +304,22 @@ final class GroupShapes {
             : shape.sites().isEmpty() ? "" : " in the zones " + shape.sites()) + ": ";
   }
 
-  private static <T> T refusing(String what, Attempt<T> attempt) {
+  private static <T> T refusing(Attempt<T> attempt) {
     try {
       return attempt.run();
     } catch (InvalidConfigurationException e) {
-      throw new IllegalArgumentException(what + String.join("; ", e.errors())
-          + (e.getMessage().contains(RuntimeSettings.MEMBERS.key()) ? ". In a group the roles"
-              + " follow from --copies and --passive; an auxiliary replica needs two"
-              + " others" : ""), e);
+      throw new IllegalArgumentException(String.join("; ", e.errors()), e);
+    }
+  }
+
+  /** The checks speak of the key for the members, which nobody writes for a group. */
+  private static <T> T refusing(Shape shape, Attempt<T> attempt) {
+    try {
+      return attempt.run();
+    } catch (InvalidConfigurationException e) {
+      throw new IllegalArgumentException(cannotHave(shape) + String.join("; ", e.errors())
+          + ". In a group the roles follow from --copies and --passive; an auxiliary replica needs"
+          + " two others", e);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.synod.typed.commit;
 
 import io.synod.api.node.NodeListener;
 import io.synod.typed.TypedClient;
+import io.synod.typed.commit.FinisherRound.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +31,7 @@ public final class Finisher implements NodeListener {
   private final Duty duty;
   /** Changes with each gain and loss of leadership, which ends the earlier series of rounds. */
   private final AtomicLong term = new AtomicLong();
-  private volatile List<String> problems = List.of();
+  private volatile List<Problem> problems = List.of();
 
   /** With an interval of 1 s. */
   public Finisher(TypedClient<? extends Transactions.In> own, TransactionClient others) {
@@ -65,7 +66,7 @@ public final class Finisher implements NodeListener {
 
   /** For people: what has failed in the last round. The next round tries it again. */
   public List<String> problems() {
-    return problems;
+    return problems.stream().map(Problem::text).toList();
   }
 
   @Override
@@ -86,8 +87,9 @@ public final class Finisher implements NodeListener {
     others.surroundings().after(intervalMillis, () -> {
       if (term.get() == since) {
         new FinisherRound(own, others, intervalMillis, duty).run().thenAccept(found -> {
-          if (problems.stream().noneMatch(FinisherRound::concernsOthers)) {
-            found.stream().filter(FinisherRound::concernsOthers).findFirst().ifPresent(duty::warn);
+          if (problems.stream().noneMatch(Problem::concernsOthers)) {
+            found.stream().filter(Problem::concernsOthers).findFirst().map(Problem::text)
+                .ifPresent(duty::warn);
           }
           problems = found;
           schedule(since);

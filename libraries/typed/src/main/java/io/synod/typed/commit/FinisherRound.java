@@ -45,17 +45,25 @@ final class FinisherRound {
     this.duty = duty;
   }
 
-  static boolean concernsOthers(String problem) {
-    return !problem.startsWith(OWN + ": ");
+  /** What has failed at a group. */
+  record Problem(String group, String reason) {
+    boolean concernsOthers() {
+      return !group.equals(OWN);
+    }
+
+    String text() {
+      return group + ": " + reason;
+    }
   }
 
   /** Completes with the problems, and never fails. */
-  CompletableFuture<List<String>> run() {
+  CompletableFuture<List<Problem>> run() {
     return read(new Transactions.Count("")).thenCompose(this::work).handle((nothing, failure) -> {
       if (failure != null) {
         silent.put(OWN, Surroundings.reason(failure));
       }
-      return silent.entrySet().stream().map(one -> one.getKey() + ": " + one.getValue()).toList();
+      return silent.entrySet().stream().map(one -> new Problem(one.getKey(), one.getValue()))
+          .toList();
     });
   }
 

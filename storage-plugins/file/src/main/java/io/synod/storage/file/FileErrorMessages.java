@@ -15,18 +15,17 @@ public final class FileErrorMessages {
   private FileErrorMessages() {}
 
   static StorageException at(Path file, long offset, String what) {
-    return new CorruptionException(
-        offset, file + " is damaged at offset " + offset + ": " + what + ADVICE);
+    return new CorruptionException(offset, file + " is damaged at offset " + offset + ": " + what);
   }
 
   /** The files of a plugin are damaged, and the plugin itself has noticed it. */
   public static StorageException of(Path directory, String what, Throwable cause) {
-    return new StorageException(directory + " is damaged: " + what + ADVICE, cause);
+    return new CorruptionException(0, directory + " is damaged: " + what, cause);
   }
 
   /** A file that the store had is missing. */
   public static StorageException missing(Path file, String why) {
-    return new CorruptionException(0, file + " is missing: " + why + ADVICE);
+    return new CorruptionException(0, file + " is missing: " + why);
   }
 
   /** The operating system cannot read the file. */

@@ -18,7 +18,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.monitor.StoreWatch;
 import io.synod.runtime.store.StoreCheck;
-import io.synod.storage.file.FileErrorMessages;
+import io.synod.storage.file.CorruptionException;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -148,9 +148,12 @@ public final class HostStore implements AutoCloseable {
 
   /** A storage advises on damage as if it served one node. */
   private static StorageException forHost(StorageException e) {
-    String message = String.valueOf(e.getMessage());
-    return message.contains(FileErrorMessages.ADVICE)
-        ? new StorageException(message.replace(FileErrorMessages.ADVICE, Damage.ADVICE), e) : e;
+    for (Throwable cause = e; cause instanceof StorageException; cause = cause.getCause()) {
+      if (cause instanceof CorruptionException damage) {
+        return new StorageException(damage.finding() + Damage.ADVICE, e);
+      }
+    }
+    return e;
   }
 
   private void refuseOther(StoreIdentity expected, Storage store) throws StorageException {

@@ -36,7 +36,15 @@ import java.util.function.UnaryOperator;
  */
 public final class SnapshotDriver extends ForwardingSnapshots {
   private static final int DAMAGED_ONE_IN = 40;
-  private static final String INJECTED = "a fault of the run";
+
+  /** The only failure with a cause that a run expects. */
+  private static final class InjectedFault extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    InjectedFault() {
+      super("a fault of the run");
+    }
+  }
 
   /** Runs a task as a turn of this run after a delay. */
   public interface Later {
@@ -127,7 +135,7 @@ public final class SnapshotDriver extends ForwardingSnapshots {
     SnapshotContent failing = out -> {
       content.writeTo(out);
       if (site.disk.snapshotFails()) {
-        throw new IOException(INJECTED);
+        throw new InjectedFault();
       }
     };
     int restoresBefore = restores;
@@ -141,7 +149,7 @@ public final class SnapshotDriver extends ForwardingSnapshots {
       @Override
       public void failed(String why, Throwable cause) {
         boolean replaced = restores > restoresBefore && cause instanceof IOException;
-        if (cause != null && !INJECTED.equals(cause.getMessage()) && !replaced) {
+        if (cause != null && !(cause instanceof InjectedFault) && !replaced) {
           throw new IllegalStateException(why, cause);
         }
         then.failed(why, cause);
