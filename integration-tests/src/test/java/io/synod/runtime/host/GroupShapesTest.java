@@ -81,6 +81,12 @@ class GroupShapesTest {
   }
 
   @Test
+  void aRefusedShapeNamesTheOptionsThatGiveTheRoles() {
+    assertThatThrownBy(() -> shapes.ofNew(GroupSpec.named("g").variant("cheap-paxos").copies(2)))
+        .hasMessageContainingAll("a group cannot have 2 replicas", "--copies and --passive");
+  }
+
+  @Test
   void aGroupLosesItsLastDiskOnlyWithItsVariant() {
     Shape before = created("disk-paxos", List.of(disk("d1", "d1")));
     Configure none = Configure.of("g").passives(List.of());
