@@ -5,8 +5,10 @@ import io.synod.api.replication.Outcome;
 import io.synod.commands.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
+import io.synod.tools.load.Arrivals;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
+import io.synod.tools.load.Traffic;
 import io.synod.tools.scenario.Run;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,14 +47,14 @@ final class Measurement implements AutoCloseable {
     }
   }
 
-  /** Commands applied per second while each process broadcasts at this rate per second. */
+  /** Commands applied per second while each process broadcasts at this mean rate per second. */
   Measured throughputAt(int broadcastsPerProcess) throws InterruptedException {
-    PacedLoad load = new PacedLoad(
-        sender(Broadcasters.ALL), (long) broadcastsPerProcess * processes, FigurePlan.PAYLOAD);
-    load.run(plan.warmUpMillis());
-    Measured measured = repeat(() -> load.run(plan.stretchMillis()));
-    load.end();
-    return measured;
+    int perSecond = broadcastsPerProcess * processes;
+    try (Traffic load =
+        new Arrivals(sender(Broadcasters.ALL), perSecond, FigurePlan.PAYLOAD).begin()) {
+      load.measure(plan.warmUpMillis());
+      return repeat(() -> load.sample(plan.stretchMillis()).throughput());
+    }
   }
 
   private static Measured repeat(Wait.Probe<Double, RuntimeException> step)
