@@ -2,6 +2,12 @@ package io.synod.tools.demo;
 
 import io.synod.api.abd.AbdStatistics;
 import io.synod.tools.scenario.Run;
+import io.synod.tools.workload.KeyRing.Kind;
+import io.synod.tools.workload.Session;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,8 +25,10 @@ record AbdDemo(Run run, DemoPlan plan) {
     run.say(plan.nodesThat("keep") + " registers over " + plan.clientTransport()
         + ", files in " + plan.directory() + "; there is no leader");
     long quarter = TimeUnit.SECONDS.toMillis(plan.seconds()) / 4;
-    AbdLoad load = new AbdLoad(run, plan, cluster);
-    load.begin();
+    RegisterSession anyNode = new RegisterSession(
+        () -> Optional.ofNullable(cluster.node(ThreadLocalRandom.current().nextInt(plan.nodes()))));
+    DemoLoad load = new DemoLoad(run, plan, Kind.PLAIN, () -> anyNode);
+    load.begin("read and write registers, each operation at any node");
     load.pass("serving", quarter);
 
     long killed = System.nanoTime();
@@ -31,7 +39,6 @@ record AbdDemo(Run run, DemoPlan plan) {
     long restarted = System.nanoTime();
     cluster.start(0);
     run.say(AbdCluster.id(0) + " was restarted from its files");
-    long stall = load.onThread(statistics -> statistics.worstStallMillis(killed, restarted));
     load.pass("serving", quarter);
 
     cluster.running().forEach(cluster::kill);
@@ -39,7 +46,8 @@ record AbdDemo(Run run, DemoPlan plan) {
     run.say("killed all nodes and restarted them from their files");
     load.pass("serving", quarter);
 
-    DemoReport report = load.check();
+    DemoReport report = load.end();
+    check(report, cluster, anyNode.allAnswered());
     AbdStatistics reads = cluster.statistics();
     report.checks.put("propagations", "propagated", reads.propagations())
         .note("reads that wrote the value back to a quorum")
@@ -49,7 +57,29 @@ record AbdDemo(Run run, DemoPlan plan) {
         .note("reads that did not: a replica knew that a write quorum has it")
         // There is no leader, and the members never change.
         .put("failoverMillis", null).put("reconfigurationMillis", null);
-    report.worstStall(stall, "while a node was down");
+    report.worstStall(report.observed.worstStallMillis(killed, restarted), "while a node was down");
     return report;
+  }
+
+  /** Reads each register at each node, and checks the history. */
+  private void check(DemoReport report, AbdCluster cluster, boolean answered)
+      throws InterruptedException {
+    Map<String, Optional<Session>> nodes = new LinkedHashMap<>();
+    cluster.running().forEach(i -> nodes.put(AbdCluster.id(i),
+        Optional.of(new RegisterSession(() -> Optional.of(cluster.node(i))))));
+    ReplicaStates states = ReplicaStates.read(() -> nodes, report.observed.history(), plan);
+    report.verdicts(report.check(states), states, "each register read at each node at the end");
+    long writes = report.observed.changes();
+    long reads = report.observed.reads();
+    report.require(answered && writes > 0 && reads > 0);
+    report.checks.put("nodesAgree", states.agree())
+        .put("answered", "answered", answered).as(answered ? "all" : "NOT ALL")
+        .note("requests that were open at the end")
+        .put("written", "written", writes).note("acknowledged writes, two round trips each")
+        .put("read", "read", reads).note("reads, one or two round trips each")
+        .put("indeterminate", "unknown outcome", report.totals.unknown())
+        .note("writes in progress at a killed node: this is allowed")
+        // Writes replace each other, so lost and duplicated ones show only in the history.
+        .put("acknowledged", writes).put("lost", null).put("duplicated", null);
   }
 }

@@ -7,7 +7,6 @@ import io.synod.commands.cli.Tool;
 import io.synod.commands.node.OptionValues;
 import io.synod.commands.node.VariantPlugins;
 import io.synod.runtime.config.Variant;
-import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
@@ -34,9 +33,9 @@ import picocli.CommandLine.Spec;
       "Runs a whole cluster in this process, kills its leader, and checks every answer.",
       "The nodes use real sockets and real files in a new directory. Clients increment and read",
       "counters. The command kills the leader and restarts it from its files, then replaces the",
-      "leader by a node that starts empty, while clients continue. At the end it looks for every",
-      "acknowledged increment, by its id, in the state of every member, and checks the history of",
-      "some counters for linearizability.",
+      "leader by a node that starts empty, while clients continue. At the end it compares the",
+      "acknowledged increments with the state of every member, and checks the whole history for",
+      "linearizability.",
       "Under --variant abd there is no leader: clients read and write registers, a node is killed",
       "and restarted, then all of them; every history is checked for linearizability.",
       "With --variant cheap-paxos --witness s3 there are two nodes and a bucket: the leader is",
@@ -64,8 +63,6 @@ public final class DemoCommand implements Tool {
   private static final int MAX_CLIENTS = 1_024;
   private static final int LEAST_SECONDS = 3;
   private static final int MAX_GROUPS = 1_000;
-  /** Each copy has a bit for every increment of all groups. */
-  private static final int MAX_SECONDS_WITH_GROUPS = 60;
 
   @Option(names = "--variant", paramLabel = "NAME", defaultValue = "multi-paxos",
       description = OptionValues.VARIANT_HELP + " (default: ${DEFAULT-VALUE})")
@@ -138,7 +135,7 @@ public final class DemoCommand implements Tool {
     }
     Report report = played.finish();
     if (keep != null || !report.passed()) {
-      HistoryFile.write(directory.resolve("history.jsonl"), played.history);
+      played.writeHistory(directory.resolve("history.jsonl"));
       runner.err().println("the nodes' files and the recorded history are in " + directory);
       runner.err().flush();
     } else {
@@ -163,7 +160,6 @@ public final class DemoCommand implements Tool {
 
   private Variant variantOfGroups() {
     NumberOption.check("--groups", groups, 1, MAX_GROUPS);
-    NumberOption.check("--seconds", seconds.get(), LEAST_SECONDS, MAX_SECONDS_WITH_GROUPS);
     ParseResult given = spec.commandLine().getParseResult();
     if (given.hasMatchedOption("--nodes") || witness != null) {
       throw CommandFailedException.usage("--groups: not possible with --nodes or --witness");

@@ -2,75 +2,78 @@ package io.synod.tools.demo;
 
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.scenario.Run;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
+import io.synod.tools.workload.ClientContext;
+import io.synod.tools.workload.ClientHistory;
+import io.synod.tools.workload.KeyRing;
+import io.synod.tools.workload.KeyRing.Kind;
+import io.synod.tools.workload.Load;
+import io.synod.tools.workload.LoadClient;
+import io.synod.tools.workload.LoadMeter;
+import io.synod.tools.workload.Session;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/**
- * The clients of any demo. They and their statistics have one thread; these methods are for the
- * demo's thread, and block.
- */
-abstract class DemoLoad {
+/** The clients of any demo, which run the workload of {@code torture}. For one thread; blocks. */
+final class DemoLoad {
   /** How often a demo looks at its cluster. */
   static final long TICK_MILLIS = 100;
-  private static final long DRAIN_MILLIS = 30_000;
+  /** The history stays in the heap, so the clients of a long demo pause for longer. */
+  private static final int MAX_OPERATIONS = 1_000_000;
+  private static final int LEAST_KEYS = 4;
+  /** The check of a key needs time that grows steeply with its concurrent operations. */
+  private static final int CLIENTS_PER_KEY = 4;
 
-  final Run run;
-  final DemoPlan plan;
-  final ClientStatistics statistics;
-  final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-    Thread daemon = new Thread(task, "demo-clients");
-    daemon.setDaemon(true);
-    return daemon;
-  });
+  private final Run run;
+  private final DemoPlan plan;
+  private final ClientHistory history = new ClientHistory();
+  private final LoadMeter meter = new LoadMeter();
+  private final Load load;
   private long began;
 
-  DemoLoad(Run run, DemoPlan plan) {
+  /** Each client gets a session of its own, and uses keys of that kind. */
+  DemoLoad(Run run, DemoPlan plan, Kind kind, Supplier<Session> sessions) {
     this.run = run;
     this.plan = plan;
-    this.statistics = new ClientStatistics(plan.clients());
-    run.own(thread::shutdown);
+    int width = Math.max(Math.max(LEAST_KEYS, plan.groups()), plan.clients() / CLIENTS_PER_KEY);
+    long meanPause = TimeUnit.SECONDS.toMillis(plan.seconds()) * plan.clients() / MAX_OPERATIONS;
+    ClientContext context = new ClientContext(
+        new KeyRing(List.of(kind), width), history, meter, 2 * ((int) meanPause + 1));
+    this.load = new Load(plan.clients(),
+        (number, end) -> new LoadClient(number, false, sessions.get(), context, end, number),
+        meter);
   }
 
-  /** Sends the first requests, and tells the user. */
-  abstract void startClients();
-
-  /** Sends nothing new; returns whether every request was answered in this time. */
-  abstract boolean endClients(long millis) throws InterruptedException;
-
-  final void begin() {
+  /** Starts the clients, and tells the user what they do. */
+  void begin(String what) {
     began = System.nanoTime();
-    startClients();
+    run.own(load::stop);
+    load.start();
+    run.say(plan.clients() + " clients " + what + ", all recorded");
   }
 
   /** Lets the clients work for this time. */
-  final void pass(String what, long millis) throws InterruptedException {
+  void pass(String what, long millis) throws InterruptedException {
     long from = System.nanoTime();
     while (Run.millisSince(from) < millis) {
       Wait.pause(TICK_MILLIS);
-      long done = onThread(ClientStatistics::answers);
+      long done = history.size();
       run.show("%s: %,d operations answered, %,.0f/s"
           .formatted(what, done, done / Run.secondsSince(began)));
     }
   }
 
-  /** Ends the clients, and returns a report without checks. */
-  final DemoReport end() throws InterruptedException {
-    double seconds = Run.secondsSince(began);
-    run.show("waiting for the last answers");
-    run.say((endClients(DRAIN_MILLIS) ? "clients have ended"
-        : "some clients still wait for answers") + "; checking every replica");
-    run.show("checking the replicas and the history");
-    return onThread(all -> new DemoReport(plan, all, seconds));
+  /** What the clients have observed until now. */
+  Observations observed() {
+    return new Observations(history.operations(), began, System.nanoTime());
   }
 
-  /** Runs {@code question} on the clients' thread and waits for the result. */
-  final <T> T onThread(Function<ClientStatistics, T> question) throws InterruptedException {
-    try {
-      return thread.submit(() -> question.apply(statistics)).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("reading the statistics failed", e);
-    }
+  /** Ends the clients, and returns a report without checks. */
+  DemoReport end() throws InterruptedException {
+    run.show("waiting for the last answers");
+    load.stop();
+    run.say("clients have ended; checking every replica");
+    run.show("checking the replicas and the history");
+    return new DemoReport(plan, observed(), meter.next());
   }
 }

@@ -1,10 +1,11 @@
 package io.synod.tools.demo;
 
-import io.synod.api.replication.StateMachine;
 import io.synod.commands.node.VariantPlugins;
 import io.synod.runtime.config.Variant;
+import io.synod.server.kv.KeyValueMachine;
 import io.synod.tools.scenario.Nodes;
 import io.synod.tools.scenario.Run;
+import io.synod.tools.workload.KeyRing;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,20 +19,20 @@ record DemoPlan(
   static final String CLUSTER = "demo";
 
   List<String> groupNames() {
-    return IntStream.range(0, groups).mapToObj(number -> "group-" + number).toList();
+    return IntStream.range(0, groups).mapToObj(DemoPlan::group).toList();
   }
 
-  StateMachine machine() {
-    return new LedgerMachine(CounterLoad.COUNTERS, clients);
+  /** The groups get the keys in turn. Single nodes are one group. */
+  String groupOf(String key) {
+    return group(KeyRing.numberOf(key) % Math.max(1, groups));
+  }
+
+  private static String group(int number) {
+    return "group-" + number;
   }
 
   Nodes nodesIn(Run run) {
-    return run.nodes(nodes).named(CLUSTER).keys(keys()).machines(this::machine);
-  }
-
-  /** How many sets of counters there are. */
-  int ledgers() {
-    return Math.max(1, groups);
+    return run.nodes(nodes).named(CLUSTER).keys(keys()).machines(KeyValueMachine::new);
   }
 
   Map<String, String> keys() {

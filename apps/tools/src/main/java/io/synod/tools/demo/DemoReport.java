@@ -1,11 +1,16 @@
 package io.synod.tools.demo;
 
-import io.synod.testkit.linearizability.LinearizabilityChecker;
+import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.testkit.linearizability.Verdict;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
+import io.synod.tools.workload.HistoryCheck;
+import io.synod.tools.workload.LoadMeter;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -14,19 +19,20 @@ import java.util.List;
  */
 final class DemoReport {
   final Row checks = new Row();
-  final ClientStatistics statistics;
-  /** A copy, because clients that did not end in time may still record answers. */
-  final List<Operation> history = new ArrayList<>();
+  final Observations observed;
+  final LoadMeter.Interval totals;
+  /** What the clients have observed, and the final reads. */
+  private final List<Operation> history;
   private final Report report = new Report(checks).line("");
   private final List<String> remarks = new ArrayList<>();
   private final DemoPlan plan;
-  private final double seconds;
 
-  /** For clients that have ended after so many seconds. */
-  DemoReport(DemoPlan plan, ClientStatistics statistics, double seconds) {
+  /** For clients that have ended. */
+  DemoReport(DemoPlan plan, Observations observed, LoadMeter.Interval totals) {
     this.plan = plan;
-    this.statistics = statistics;
-    this.seconds = seconds;
+    this.observed = observed;
+    this.totals = totals;
+    this.history = new ArrayList<>(observed.history());
   }
 
   /** Unless this holds, the demo has failed. */
@@ -34,30 +40,38 @@ final class DemoReport {
     report.require(condition);
   }
 
-  /**
-   * Checks the recorded history.
-   *
-   * @param finalReads the state of the replicas, which must fit the history too
-   * @param scope says which operations were recorded
-   */
-  void checkHistory(LinearizabilityChecker checker, List<Operation> finalReads, String scope) {
-    history.addAll(statistics.history());
-    history.addAll(finalReads);
-    Verdict verdict = checker.check(history);
+  /** Checks the history against each state that a replica has; at least once. Call it once. */
+  List<HistoryCheck> check(ReplicaStates states) {
+    states.reads().forEach(history::addAll);
+    Collection<List<Operation>> ends =
+        states.reads().isEmpty() ? List.of(List.of()) : states.distinct();
+    return ends.stream().map(end -> HistoryCheck.of(observed.history(), List.of(), end, history))
+        .toList();
+  }
+
+  /** Adds whether the history is linearizable, and whether the replicas have the same state. */
+  void verdicts(List<HistoryCheck> found, ReplicaStates states, String howCompared) {
+    Verdict verdict = found.get(0).verdict(); // all have checked the same history
     checks.put("linearizable", "linearizable", verdict.linearizable())
         .as(verdict instanceof Verdict.Undecided ? "undecided" : word(verdict.linearizable()))
-        .note(history.size() + " operations: " + scope)
-        .put("operationsCheckedForLinearizability", history.size());
-    require(verdict.linearizable());
+        .note(history.size() + " operations: everything that the clients did, and the final reads")
+        .put("operationsCheckedForLinearizability", history.size())
+        .put("replicasAgree", "replicas agree", states.agree()).as(word(states.agree()))
+        .note(states.silent().isEmpty() ? howCompared
+            : "no state from " + String.join(", ", states.silent()));
+    require(verdict.linearizable() && states.agree());
     if (!verdict.linearizable()) {
       remark(verdict.toString());
     }
   }
 
-  /** Adds whether all replicas had the same state at the end. */
-  void checkAgreement(boolean agree, String how) {
-    checks.put("replicasAgree", "replicas agree", agree).as(word(agree)).note(how);
-    require(agree);
+  /** For {@code history check}, in which a counter begins with 0 instead of being absent. */
+  void writeHistory(Path file) throws IOException {
+    boolean counters = !plan.variant().keepsRegisters();
+    HistoryFile.write(file, history.stream().map(one ->
+        counters && one.kind() == Operation.Kind.READ && one.result() == null
+            ? Operation.read(one.client(), one.key(), 0L, one.invoked(), one.returned()) : one)
+        .toList());
   }
 
   private static String word(boolean passed) {
@@ -81,10 +95,12 @@ final class DemoReport {
 
   /** Adds what ends every report. Call it once. */
   Report finish() {
-    checks.put("throughput", "operations/s", Math.round(statistics.answers() / seconds))
-        .note("reads and writes together")
-        .put("p50Micros", "p50 µs", statistics.micros(50)).note("median time to an answer")
-        .put("p99Micros", "p99 µs", statistics.micros(99)).note("99 of 100 operations were faster")
+    checks.put("throughput", "operations/s", Math.round(totals.done() / observed.seconds()))
+        .note("reads and writes together; a client sends one at a time, and pauses")
+        .put("p50Micros", "p50 µs", Math.round(totals.median() * 1_000))
+        .note("median time to an answer")
+        .put("p99Micros", "p99 µs", Math.round(totals.p99() * 1_000))
+        .note("99 of 100 operations were faster")
         .put("variant", plan.variant().name())
         .put("nodes", plan.nodes());
     report.list(checks, "check", "result", "meaning");

@@ -2,19 +2,17 @@ package io.synod.tools.demo;
 
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.Host;
-import io.synod.api.model.NodeId;
-import io.synod.api.replication.ReadOutcome;
+import io.synod.api.node.Node;
+import io.synod.server.kv.KeyValueMachine;
 import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.scenario.Run;
-import java.util.ArrayList;
+import io.synod.tools.workload.Session;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Runs many groups on five hosts, kills one, and drains another. For one thread; blocks. */
@@ -38,7 +36,7 @@ final class HostsDemo {
     shared.put("synod.host.replace-after", "3s"); // nobody watches a demo for ten minutes
     this.hosts = run.hosts(HOSTS, (host, keys) -> {
       shared.forEach(host::set);
-      host.machines(group -> plan.machine());
+      host.machines(group -> new KeyValueMachine());
     });
     hosts.contact(HOSTS - 1); // it is neither killed nor drained
   }
@@ -70,10 +68,10 @@ final class HostsDemo {
     Optional<Long> drained = awaitEmpty(load, DRAINED, asked);
     load.pass("serving", third);
 
-    DemoReport report = load.check("replicas", statistics -> states());
+    DemoReport report = load.check("replicas", this::replicas);
     report.require(replaced.isPresent() && drained.isPresent());
     report.checks.put("groups", plan.groups()).put("failoverMillis", null)
-        .put("slowestMillis", "slowest ms", report.statistics.micros(100) / 1_000)
+        .put("slowestMillis", "slowest ms", Math.round(report.totals.max()))
         .note("the longest wait for an answer, in any group")
         .put("replacementMillis", "replacement ms", replaced.orElse(null))
         .note("from the kill until other hosts had the " + lost + " lost replicas")
@@ -104,33 +102,21 @@ final class HostsDemo {
         .toList();
   }
 
-  /** The first copies of all groups as one state, their second copies as another, and so on. */
-  private Map<String, Optional<byte[]>> states() throws InterruptedException {
+  /** The first replicas of all groups as one, their second replicas as another, and so on. */
+  private Map<String, Optional<Session>> replicas() {
     List<GroupInfo> groups = groups();
-    Map<String, Optional<byte[]>> states = new LinkedHashMap<>();
-    for (int copy = 0; copy < groups.get(0).hosts().size(); copy++) {
-      List<CompletionStage<ReadOutcome>> reads = new ArrayList<>();
+    Map<String, Optional<Session>> replicas = new LinkedHashMap<>();
+    for (int i = 0; i < groups.get(0).hosts().size(); i++) {
+      Map<String, Node> byGroup = new HashMap<>();
       for (GroupInfo group : groups) {
-        reads.add(read(group.id().name(), group.hosts().get(copy)));
+        String name = group.id().name();
+        Optional.ofNullable(hosts.host(group.hosts().get(i)))
+            .flatMap(host -> host.replica(name).toCompletableFuture().join())
+            .ifPresent(node -> byGroup.put(name, node));
       }
-      List<Ledger> ledgers = new ArrayList<>();
-      for (int i = 0; i < reads.size() && ledgers.size() == i; i++) {
-        AcknowledgedWritesCheck.state(reads.get(i)).map(Ledger::of).ifPresent(ledgers::add);
-      }
-      if (ledgers.size() == groups.size()) {
-        states.put("replica " + copy, Optional.of(Ledger.joined(ledgers).bytes()));
-      } else {
-        GroupInfo silent = groups.get(ledgers.size());
-        states.put(silent.id().name() + " at " + silent.hosts().get(copy), Optional.empty());
-      }
+      replicas.put("replica " + i, byGroup.size() < plan.groups() ? Optional.empty()
+          : Optional.of(CounterLoad.readerOf(key -> byGroup.get(plan.groupOf(key)))));
     }
-    return states;
-  }
-
-  /** Each group has its own positions in the log, so this is a linearizable read at that copy. */
-  private CompletionStage<ReadOutcome> read(String group, NodeId at) {
-    Host host = hosts.host(at);
-    return host == null ? CompletableFuture.completedStage(new ReadOutcome.Unavailable("killed"))
-        : host.replica(group).thenCompose(node -> node.orElseThrow().read(LedgerMachine.readAll()));
+    return replicas;
   }
 }

@@ -19,12 +19,12 @@ record Replacement(
   void addTo(DemoReport report) {
     // In an equally long time before, or in the part of it without other events.
     long before =
-        report.statistics.worstStallMillis(Math.max(calmSince, asked - (answered - asked)), asked);
+        report.observed.worstStallMillis(Math.max(calmSince, asked - (answered - asked)), asked);
     Long millis = active() ? TimeUnit.NANOSECONDS.toMillis(answered - asked) : null;
     report.require(active());
     report.checks.put("reconfigurationMillis", "reconfiguration ms", millis).note(meaning())
         .put("stallBeforeMillis", before);
-    report.worstStall(report.statistics.worstStallMillis(asked, answered),
+    report.worstStall(report.observed.worstStallMillis(asked, answered),
         "during the replacement; " + before + " in an equally long time before");
   }
 

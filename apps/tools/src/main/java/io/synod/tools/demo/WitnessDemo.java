@@ -65,9 +65,9 @@ final class WitnessDemo {
     long back = System.nanoTime();
     phase("both nodes run again", () -> load.pass("both nodes run", part));
     DemoReport report = load.check(cluster, List.of(0, 1));
-    report.require(report.statistics.failoverMillis() != null);
+    report.require(load.failoverMillis() != null);
     report.checks.put("reconfigurationMillis", null); // this demo replaces no member
-    report.worstStall(report.statistics.worstStallMillis(asked, back),
+    report.worstStall(report.observed.worstStallMillis(asked, back),
         "from the kill until that node votes again");
     report.phases(phases);
     return report;

@@ -13,7 +13,7 @@ import io.synod.tools.torture.fault.Repair;
 import io.synod.tools.torture.fault.Scene;
 import io.synod.tools.torture.report.HeapGrowth;
 import io.synod.tools.torture.report.Timeline;
-import io.synod.tools.torture.workload.LoadMeter;
+import io.synod.tools.workload.LoadMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

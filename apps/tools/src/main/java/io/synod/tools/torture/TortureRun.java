@@ -9,10 +9,10 @@ import io.synod.tools.torture.report.NodeWatch;
 import io.synod.tools.torture.report.Timeline;
 import io.synod.tools.torture.workload.CheckResult;
 import io.synod.tools.torture.workload.KeyValueWorkload;
-import io.synod.tools.torture.workload.Load;
-import io.synod.tools.torture.workload.LoadMeter;
 import io.synod.tools.torture.workload.MachineWorkload;
 import io.synod.tools.torture.workload.Workload;
+import io.synod.tools.workload.Load;
+import io.synod.tools.workload.LoadMeter;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -50,7 +50,7 @@ final class TortureRun {
         return Optional.empty();
       }
       timeline.say("starting " + plan.clients() + " clients");
-      Load load = new Load(plan.clients(), workload, meter);
+      Load load = new Load(plan.clients(), workload::client, meter);
       load.start();
       runner.run(faults.survivable());
       load.stop();

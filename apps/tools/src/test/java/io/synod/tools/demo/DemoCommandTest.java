@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ class DemoCommandTest {
     public byte[] apply(Context context, ByteBuffer command) {
       boolean now = commands++ % NOW_AND_THEN == 0;
       if (now && fault == Fault.DROP) {
-        return new byte[Long.BYTES];
+        return ":1\r\n".getBytes(StandardCharsets.US_ASCII);
       }
       if (now && fault == Fault.DOUBLE) {
         good.apply(context, command.duplicate());
@@ -144,8 +145,8 @@ class DemoCommandTest {
     @Override
     public byte[] query(ByteBuffer query) {
       byte[] answer = good.query(query);
-      if (fault == Fault.STALE && answer.length == Long.BYTES && ++queries % 5 == 0) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(LedgerMachine.value(answer) - 1).array();
+      if (fault == Fault.STALE && answer[0] == '$' && ++queries % 5 == 0) { // the reply to GET
+        return "$1\r\n0\r\n".getBytes(StandardCharsets.US_ASCII);
       }
       return answer;
     }

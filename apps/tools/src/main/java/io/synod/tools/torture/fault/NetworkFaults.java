@@ -4,7 +4,7 @@ import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
-import io.synod.tools.torture.workload.Answer;
+import io.synod.tools.workload.Answer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.synod.tools.torture.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.Usage;
-import io.synod.tools.torture.workload.LoadMeter;
+import io.synod.tools.workload.LoadMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

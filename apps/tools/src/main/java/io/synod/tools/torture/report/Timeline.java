@@ -1,7 +1,7 @@
 package io.synod.tools.torture.report;
 
 import io.synod.tools.torture.cluster.Usage;
-import io.synod.tools.torture.workload.LoadMeter;
+import io.synod.tools.workload.LoadMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

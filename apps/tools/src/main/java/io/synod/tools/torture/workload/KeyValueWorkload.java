@@ -5,6 +5,16 @@ import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
+import io.synod.tools.workload.Answer;
+import io.synod.tools.workload.ClientContext;
+import io.synod.tools.workload.ClientHistory;
+import io.synod.tools.workload.HistoryCheck;
+import io.synod.tools.workload.KeyRing;
+import io.synod.tools.workload.KeyRing.Kind;
+import io.synod.tools.workload.LoadClient;
+import io.synod.tools.workload.LoadMeter;
+import io.synod.tools.workload.RedisSession;
+import io.synod.tools.workload.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 public final class KeyValueWorkload implements Workload {
   /** Longer than the servers wait for an answer. */
   private static final int ANSWER_MILLIS = 6_000;
+  private static final int MAX_PAUSE_MILLIS = 20;
   /** Redis or Java, with linearizable reads or with reads under leases. */
   private static final int KINDS = 4;
   /** Nobody expects an answer after a fault that the variant does not survive. */
@@ -24,8 +35,8 @@ public final class KeyValueWorkload implements Workload {
 
   private final TorturePlan plan;
   private final TortureCluster cluster;
-  private final LoadMeter meter;
-  private final KeyRing keys = new KeyRing();
+  private final JavaClients javaClients;
+  private final ClientContext context;
   private final ClientHistory history = new ClientHistory();
   private final List<Period> withoutLeases = new ArrayList<>();
   /** The operations whose effects {@link #end} shows. */
@@ -35,14 +46,15 @@ public final class KeyValueWorkload implements Workload {
   public KeyValueWorkload(TorturePlan plan, TortureCluster cluster, LoadMeter meter) {
     this.plan = plan;
     this.cluster = cluster;
-    this.meter = meter;
+    this.javaClients = new JavaClients(cluster);
+    KeyRing keys = new KeyRing(List.of(Kind.REGISTER, Kind.TEXT, Kind.COUNTER, Kind.ACCOUNTS), 1);
+    this.context = new ClientContext(keys, history, meter, MAX_PAUSE_MILLIS);
   }
 
   @Override
   public Runnable client(int number, CountDownLatch stop) {
     return new LoadClient(
-        number, onlyReads(number), session(number), keys, history, meter, stop,
-        plan.seed() + number);
+        number, onlyReads(number), session(number), context, stop, plan.seed() + number);
   }
 
   /**
@@ -66,8 +78,7 @@ public final class KeyValueWorkload implements Workload {
   }
 
   private Session javaSession(ReadMode mode, Duration timeLimit) {
-    return new JavaSession(
-        cluster.transport(), cluster.addresses(), mode, timeLimit, cluster.shards());
+    return javaClients.session(cluster.addresses(), mode, timeLimit);
   }
 
   private static ReadMode readMode(int client) {
@@ -110,8 +121,7 @@ public final class KeyValueWorkload implements Workload {
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
     before = history.operations();
-    FinalState state =
-        new FinalState(cluster, plan.timeLimit().time());
+    FinalState state = new FinalState(javaClients, cluster.addresses(), plan.timeLimit().time());
     Optional<List<Operation>> reads = state.read(before);
     if (reads.isEmpty()) {
       return List.of("the cluster does not answer at the end");
@@ -132,8 +142,7 @@ public final class KeyValueWorkload implements Workload {
     all.removeIf(this::mayBeStale);
     all.addAll(end);
     if (more) {
-      new FinalState(cluster, SHORT).read(before)
-          .ifPresent(all::addAll);
+      new FinalState(javaClients, cluster.addresses(), SHORT).read(before).ifPresent(all::addAll);
     }
     HistoryFile.write(cluster.directory.resolve("history.jsonl"), all);
     HistoryCheck check = HistoryCheck.of(before, history.rejected(), end, all);

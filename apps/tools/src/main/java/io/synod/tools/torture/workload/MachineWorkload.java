@@ -1,14 +1,12 @@
 package io.synod.tools.torture.workload;
 
 import io.synod.api.model.InstanceId;
-import io.synod.api.plugin.Settings;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
-import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.simulator.TestedMachine;
@@ -16,6 +14,8 @@ import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.machine.MachineServer;
 import io.synod.tools.torture.machine.MachineTrace;
+import io.synod.tools.workload.Answer;
+import io.synod.tools.workload.LoadMeter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +51,7 @@ public final class MachineWorkload implements Workload {
   }
 
   private SynodClient client(List<PeerAddress> nodes) {
-    return SynodClient.builder(TortureCluster.NAME).transport(cluster.transport()).nodes(nodes)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ANSWER)
-            .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
-        .build();
+    return new JavaClients(cluster).connect(nodes, ANSWER);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.tools.torture.workload;
 
+import io.synod.tools.workload.Answer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

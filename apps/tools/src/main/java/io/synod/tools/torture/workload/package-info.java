@@ -1,7 +1,7 @@
 /**
- * The clients, for the key-value store or a user's state machine, and the checks of their answers.
+ * What the clients do in a fault test, with the key-value store or a user's state machine.
  *
- * <p>May use {@code cluster} and {@code machine}, the Java client and Jedis, and the checkers of
- * the testkit. Never the faults or the report.
+ * <p>May use {@code cluster} and {@code machine}, the shared {@code tools.workload}, the Java
+ * client and the testkit. Never the faults or the report.
  */
 package io.synod.tools.torture.workload;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.tools.torture.cluster.Usage;
-import io.synod.tools.torture.workload.LoadMeter;
+import io.synod.tools.workload.LoadMeter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

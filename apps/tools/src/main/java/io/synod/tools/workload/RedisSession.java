@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.api.transport.PeerAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.Operation;
@@ -21,7 +21,7 @@ import java.util.Set;
  * @param rejected changes that took effect although they were rejected
  * @param verdict whether all answers together are linearizable
  */
-record HistoryCheck(
+public record HistoryCheck(
     long acknowledged, long missing, long repeated, long rejected, Verdict verdict) {
   private static final String END = ";";
 
@@ -33,8 +33,8 @@ record HistoryCheck(
    * @param end the final reads, one of every key; empty if the cluster did not answer
    * @param all all operations, also those after the final reads
    */
-  static HistoryCheck of(List<Operation> before, List<Operation> refused, List<Operation> end,
-      List<Operation> all) {
+  public static HistoryCheck of(List<Operation> before, List<Operation> refused,
+      List<Operation> end, List<Operation> all) {
     Map<String, Object> values = new HashMap<>();
     end.forEach(read -> values.put(read.key(), read.result()));
     Appended appended = new Appended(values);
@@ -52,13 +52,13 @@ record HistoryCheck(
   }
 
   /** Empty if there were too many answers to decide it. */
-  Optional<Boolean> linearizable() {
+  public Optional<Boolean> linearizable() {
     return verdict instanceof Verdict.Undecided
         ? Optional.empty() : Optional.of(verdict.linearizable());
   }
 
   /** What must not have happened. */
-  List<String> findings() {
+  public List<String> findings() {
     List<String> findings = new ArrayList<>();
     if (missing > 0) {
       findings.add(missing + " of " + acknowledged + " acknowledged changes are missing");

@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,15 +7,20 @@ import java.util.concurrent.CountDownLatch;
 /** The threads of the clients. */
 public final class Load {
   private final int clients;
-  private final Workload workload;
+  private final Client client;
   private final LoadMeter meter;
   private final List<Thread> threads = new ArrayList<>();
   private CountDownLatch end;
   private int started;
 
-  public Load(int clients, Workload workload, LoadMeter meter) {
+  /** Makes a client that sends requests until {@code end} is counted down. */
+  public interface Client {
+    Runnable create(int number, CountDownLatch end);
+  }
+
+  public Load(int clients, Client client, LoadMeter meter) {
     this.clients = clients;
-    this.workload = workload;
+    this.client = client;
     this.meter = meter;
   }
 
@@ -24,7 +29,7 @@ public final class Load {
     meter.start();
     for (int i = 0; i < clients; i++) {
       int number = started++;
-      Thread thread = new Thread(workload.client(number, end), "torture-client-" + number);
+      Thread thread = new Thread(client.create(number, end), "client-" + number);
       thread.setDaemon(true);
       thread.start();
       threads.add(thread);

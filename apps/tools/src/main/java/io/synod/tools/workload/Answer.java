@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 /** What a client knows about a request after it has waited for the answer. */
 public sealed interface Answer {

@@ -1,46 +1,33 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.api.model.InstanceId;
-import io.synod.api.plugin.Settings;
+import io.synod.api.node.ClusterAccess;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.api.transport.PeerAddress;
-import io.synod.client.ClientSettings;
-import io.synod.client.SynodClient;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
-import io.synod.tools.torture.cluster.TortureCluster;
-import io.synod.tools.torture.cluster.TorturedShards;
 import java.io.ByteArrayInputStream;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.PushConsumerChainImpl;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
-/** The Java client, which repeats a command until it knows the answer. */
-final class JavaSession implements Session {
-  private final SynodClient client;
+/** A Java client, which repeats a command until it knows the answer, or a node in this process. */
+public final class JavaSession implements Session {
+  private final Function<String, ? extends ClusterAccess> groupOf;
   private final ReadMode readMode;
-  private final Optional<TorturedShards> shards;
+  private final Runnable onClose;
 
-  JavaSession(String transport, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
-    this(transport, nodes, readMode, timeLimit, Optional.empty());
-  }
-
-  /** With shards, a request goes to the group of its first key. */
-  JavaSession(String transport, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit,
-      Optional<TorturedShards> shards) {
-    this.shards = shards;
-    this.client = SynodClient.builder(TortureCluster.NAME).transport(transport).nodes(nodes)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)
-            .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
-        .build();
+  /** A request goes to the group of its first key, which is empty if it has none. */
+  public JavaSession(
+      Function<String, ? extends ClusterAccess> groupOf, ReadMode readMode, Runnable onClose) {
+    this.groupOf = groupOf;
     this.readMode = readMode;
+    this.onClose = onClose;
   }
 
   @Override
@@ -58,8 +45,8 @@ final class JavaSession implements Session {
         commands.stream().map(JavaSession::encode).toArray(byte[][]::new)));
   }
 
-  private SynodClient clientFor(String... command) {
-    return shards.map(all -> client.group(all.groupOf(command[1]))).orElse(client);
+  private ClusterAccess clientFor(String... command) {
+    return groupOf.apply(command.length > 1 ? command[1] : "");
   }
 
   private static byte[] encode(String... command) {
@@ -67,14 +54,14 @@ final class JavaSession implements Session {
         Arrays.copyOfRange(command, 1, command.length));
   }
 
-  private Answer read(SynodClient target, byte[] query) {
+  private Answer read(ClusterAccess target, byte[] query) {
     ReadOutcome outcome =
         target.read(readMode, InstanceId.NONE, query).toCompletableFuture().join();
     return outcome instanceof ReadOutcome.Answer answer
         ? answer(answer.result()) : new Answer.Rejected(outcome.toString());
   }
 
-  private Answer submit(SynodClient target, byte[] command) {
+  private Answer submit(ClusterAccess target, byte[] command) {
     Outcome outcome = target.submit(command).toCompletableFuture().join();
     if (outcome instanceof Outcome.Applied applied) {
       return answer(applied.result());
@@ -97,6 +84,6 @@ final class JavaSession implements Session {
 
   @Override
   public void close() {
-    client.close();
+    onClose.run();
   }
 }

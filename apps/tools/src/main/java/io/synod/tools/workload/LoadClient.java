@@ -1,7 +1,7 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.testkit.linearizability.Operation;
-import io.synod.tools.torture.workload.KeyRing.Kind;
+import io.synod.tools.workload.KeyRing.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,9 +13,8 @@ import java.util.concurrent.TimeUnit;
  * One client: sends one request after the other, and records what it was told. Some clients only
  * read.
  */
-final class LoadClient implements Runnable {
+public final class LoadClient implements Runnable {
   static final int ACCOUNTS = 4;
-  private static final int MAX_PAUSE_MILLIS = 20;
 
   private final int number;
   private final boolean onlyReads;
@@ -23,18 +22,20 @@ final class LoadClient implements Runnable {
   private final KeyRing keys;
   private final ClientHistory history;
   private final LoadMeter meter;
+  private final int maxPauseMillis;
   private final CountDownLatch end;
   private final Random random;
   private int written;
 
-  LoadClient(int number, boolean onlyReads, Session session, KeyRing keys, ClientHistory history,
-      LoadMeter meter, CountDownLatch end, long seed) {
+  public LoadClient(int number, boolean onlyReads, Session session, ClientContext context,
+      CountDownLatch end, long seed) {
     this.number = number;
     this.onlyReads = onlyReads;
     this.session = session;
-    this.keys = keys;
-    this.history = history;
-    this.meter = meter;
+    this.keys = context.keys();
+    this.history = context.history();
+    this.meter = context.meter();
+    this.maxPauseMillis = context.maxPauseMillis();
     this.end = end;
     this.random = new Random(seed);
   }
@@ -42,8 +43,8 @@ final class LoadClient implements Runnable {
   @Override
   public void run() {
     try (session) {
-      while (!end.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
-        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+      while (!end.await(random.nextInt(maxPauseMillis), TimeUnit.MILLISECONDS)) {
+        Kind kind = keys.anyKind(random);
         String key = keys.next(kind);
         if (onlyReads) {
           look(kind, key);
@@ -70,15 +71,27 @@ final class LoadClient implements Runnable {
       case TEXT -> append(key);
       case COUNTER -> count(key);
       case ACCOUNTS -> transfer(key);
+      case PLAIN -> readOrWrite(key);
     }
+  }
+
+  private void readOrWrite(String key) {
+    if (random.nextInt(3) == 0) {
+      write(Kind.PLAIN, key, value());
+    } else {
+      read(Kind.PLAIN, key);
+    }
+  }
+
+  private void write(Kind kind, String key, String value) {
+    change(kind, Operation.write(number, key, value, 0, 0), "SET", key, value);
   }
 
   private void register(String key) {
     Object seen = read(Kind.REGISTER, key);
     String value = value();
     if (seen == null || random.nextBoolean()) {
-      change(Kind.REGISTER, new Operation(
-          number, key, Operation.Kind.WRITE, value, null, null, 0, 0), "SET", key, value);
+      write(Kind.REGISTER, key, value);
     } else {
       change(Kind.REGISTER, new Operation(number, key, Operation.Kind.CAS, value, seen, null, 0, 0),
           "CAS", key, seen.toString(), value);

@@ -1,8 +1,9 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.testkit.linearizability.Operation;
+import io.synod.tools.workload.KeyRing.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +39,9 @@ class LoadClientTest {
       @Override
       public void close() {}
     };
-    new LoadClient(1, onlyReads, session, new KeyRing(), history, new LoadMeter(), end, 1).run();
+    var context =
+        new ClientContext(new KeyRing(List.of(Kind.values()), 1), history, new LoadMeter(), 1);
+    new LoadClient(1, onlyReads, session, context, end, 1).run();
   }
 
   @Test

@@ -1,11 +1,11 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.testkit.linearizability.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What all clients did and were told. Any thread. */
-final class ClientHistory {
+public final class ClientHistory {
   private final List<Operation> operations = new ArrayList<>();
   private final List<Operation> rejected = new ArrayList<>();
   private final List<String> wrongTotals = new ArrayList<>();
@@ -24,15 +24,20 @@ final class ClientHistory {
     wrongTotals.add(description);
   }
 
-  synchronized List<Operation> operations() {
+  /** How many operations are recorded. */
+  public synchronized int size() {
+    return operations.size();
+  }
+
+  public synchronized List<Operation> operations() {
     return List.copyOf(operations);
   }
 
-  synchronized List<Operation> rejected() {
+  public synchronized List<Operation> rejected() {
     return List.copyOf(rejected);
   }
 
-  synchronized List<String> wrongTotals() {
+  public synchronized List<String> wrongTotals() {
     return List.copyOf(wrongTotals);
   }
 }

@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import io.synod.tools.load.LongestGap;
 import java.time.Duration;
@@ -44,14 +44,14 @@ public final class LoadMeter {
     return Duration.ofNanos(interruption.next());
   }
 
-  void countChange(Answer answer, long invoked) {
+  public void countChange(Answer answer, long invoked) {
     count(answer, invoked);
     if (answer instanceof Answer.Done) {
       interruption.answered(System.nanoTime());
     }
   }
 
-  void count(Answer answer, long invoked) {
+  public void count(Answer answer, long invoked) {
     if (answer instanceof Answer.Done) {
       long now = System.nanoTime();
       nanos.recordValue(Math.max(0, now - invoked));

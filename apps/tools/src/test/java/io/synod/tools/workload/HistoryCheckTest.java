@@ -1,4 +1,4 @@
-package io.synod.tools.torture.workload;
+package io.synod.tools.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
