@@ -37,10 +37,11 @@ final class CounterLoad {
     ClientTransport transport =
         run.own(ClientTransports.open(plan.clientTransport(), DemoPlan.CLUSTER, Settings.DEFAULTS));
     this.load = new DemoLoad(run, plan, Kind.COUNTER, () -> {
-      SynodClient client =
-          SynodClient.builder(DemoPlan.CLUSTER).nodes(nodes).transport(transport).build();
+      // An answer only wakes the client's thread, so it needs no further one.
+      SynodClient client = run.own(SynodClient.builder(DemoPlan.CLUSTER).nodes(nodes)
+          .transport(transport).executor(Runnable::run).build());
       return new JavaSession(key -> plan.groups() == 0 ? client : client.group(plan.groupOf(key)),
-          ReadMode.LINEARIZABLE, client::close);
+          ReadMode.LINEARIZABLE, () -> {});
     });
   }
 

@@ -13,6 +13,7 @@ import io.synod.tools.workload.Session;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The clients of any demo, which run the workload of {@code torture}. For one thread; blocks. */
 final class DemoLoad {
@@ -20,6 +21,8 @@ final class DemoLoad {
   static final long TICK_MILLIS = 100;
   /** The history stays in the heap, so the clients of a long demo pause for longer. */
   private static final int MAX_OPERATIONS = 1_000_000;
+  /** The threads and connections of many more would starve the nodes in this process. */
+  private static final int MAX_SESSIONS = 16;
   private static final int LEAST_KEYS = 4;
   /** The check of a key needs time that grows steeply with its concurrent operations. */
   private static final int CLIENTS_PER_KEY = 4;
@@ -31,7 +34,7 @@ final class DemoLoad {
   private final Load load;
   private long began;
 
-  /** Each client gets a session of its own, and uses keys of that kind. */
+  /** The clients use keys of that kind. They may share a session, which must ignore close. */
   DemoLoad(Run run, DemoPlan plan, Kind kind, Supplier<Session> sessions) {
     this.run = run;
     this.plan = plan;
@@ -39,9 +42,10 @@ final class DemoLoad {
     long meanPause = TimeUnit.SECONDS.toMillis(plan.seconds()) * plan.clients() / MAX_OPERATIONS;
     ClientContext context = new ClientContext(
         new KeyRing(List.of(kind), width), history, meter, 2 * ((int) meanPause + 1));
-    this.load = new Load(plan.clients(),
-        (number, end) -> new LoadClient(number, false, sessions.get(), context, end, number),
-        meter);
+    List<Session> all =
+        Stream.generate(sessions).limit(Math.min(MAX_SESSIONS, plan.clients())).toList();
+    this.load = new Load(plan.clients(), (number, end) ->
+        new LoadClient(number, false, all.get(number % all.size()), context, end, number), meter);
   }
 
   /** Starts the clients, and tells the user what they do. */

@@ -2,7 +2,7 @@ package io.synod.tools.workload;
 
 import java.util.List;
 
-/** A connection of one client to the key-value service. Blocks; for one thread. */
+/** A connection to the key-value service. Blocks. One with Redis is for a single thread. */
 public interface Session extends AutoCloseable {
   /** Sends a command, such as {@code GET key}. */
   Answer call(String... command);
