@@ -6,12 +6,12 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Says when a state machine is too slow for the backlog in its journal. That would grow until the
- * disk is full, so the snapshot of a peer should replace it.
+ * Says when a state machine is too slow for the backlog in its journal. Such a backlog would grow
+ * until the disk is full, so the snapshot of a peer should replace it.
  */
 final class BacklogTrend {
   private static final long PERIOD_NANOS = Duration.ofSeconds(5).toNanos();
-  /** A backlog that ends within so many periods is not worth a copy. */
+  /** A backlog that ends within so many periods is not worth a snapshot transfer. */
   private static final int PERIODS = 6;
 
   private final Clock clock;
@@ -22,7 +22,10 @@ final class BacklogTrend {
     this.clock = clock;
   }
 
-  /** The state machine has taken a part of a backlog of that size. True at most once a period. */
+  /**
+   * Called after each read of the backlog, of which {@code bytes} are left. True at most once a
+   * period.
+   */
   boolean isTooSlow(LongSupplier bytes) {
     long now = clock.nanos();
     if (sinceNanos.isPresent() && now - sinceNanos.getAsLong() < PERIOD_NANOS) {

@@ -65,7 +65,7 @@ final class CatchUpClient {
   private Receiving receiving;
   private int triesAtSource;
   private long relayedUntil;
-  /** Doubles with each copy that it ends, because the links to all peers may be slow. */
+  /** Doubles each time that a transfer moves to another peer, because all links may be slow. */
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
   /** The last snapshot of each peer for which the disk had no space. */
   private final Map<NodeId, InstanceId> noRoomFor = new TreeMap<>();
@@ -152,7 +152,10 @@ final class CatchUpClient {
     }
   }
 
-  /** Sets or ends {@link #wantsOnlySnapshot}; false while another snapshot is being copied. */
+  /**
+   * Takes only a snapshot of {@code source} from now on, or decisions again if it is empty. False
+   * while another snapshot is being copied.
+   */
   boolean continueFromSnapshotOf(Optional<NodeId> source) {
     if (source.isPresent() && receiving != null) {
       return false;
@@ -186,7 +189,7 @@ final class CatchUpClient {
     }
   }
 
-  /** The end of a busy chain is always behind, so it would never stop fetching. */
+  /** Suspends fetching: the last node of a busy chain is always behind, and would never stop. */
   void onValuesRelayed() {
     relayedUntil = context.clock().nanos() + SENDING_NANOS;
     if (skipping.isEmpty()) {
@@ -194,12 +197,15 @@ final class CatchUpClient {
     }
   }
 
-  /** Replicas have different files, so only that peer can continue a copy. */
+  /**
+   * The source of an unfinished transfer. Replicas have different files, so no other peer can
+   * resume it.
+   */
   private Optional<NodeId> earlierSource() {
     return snapshots.unfinishedCopy().map(Snapshots.UnfinishedCopy::source);
   }
 
-  /** The missing values may be in that message. */
+  /** Whether a message of {@code peer} is still arriving. It may have the missing values. */
   private boolean isSending(NodeId peer) {
     return links().sinceLastBytes(peer).orElse(Long.MAX_VALUE) < SENDING_NANOS;
   }
@@ -333,7 +339,10 @@ final class CatchUpClient {
     }
   }
 
-  /** Each gets one chance, also if it has not reported yet. A copy that has begun goes on. */
+  /**
+   * A nearer peer to ask for the snapshot. Each is asked once, even if it has not reported yet. A
+   * transfer that has begun keeps its source.
+   */
   private Optional<NodeId> nearerSource(NodeId offering, InstanceId last) {
     return receiving != null || wantsOnlySnapshot() || earlierSource().isPresent()
         ? Optional.empty() : nearer.apply(offering).stream().filter(

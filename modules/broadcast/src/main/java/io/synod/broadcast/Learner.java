@@ -53,7 +53,7 @@ final class Learner {
   private BiConsumer<InstanceId, Value> preview = (instance, value) -> {};
   private Runnable tooSlow = () -> {};
   private boolean isReading;
-  /** The replay has no values up to here. */
+  /** The journal begins after this instance. */
   private InstanceId beforeJournal = InstanceId.NONE;
   /** The replay has left the values up to here in the journal. */
   private InstanceId previewed = InstanceId.NONE;
@@ -333,7 +333,7 @@ final class Learner {
     });
   }
 
-  /** These are in memory anyway, so they need no room. */
+  /** Delivers the values that are still in memory, and therefore need no room. */
   private void deliverUntaken() {
     while (delivered.before(deliverable)) {
       delivered = delivered.next();

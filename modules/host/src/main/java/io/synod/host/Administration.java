@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Carries out what applications and operators ask for, with orders to the master. */
+/** Carries out what applications and operators ask for, with orders to the placement service. */
 public final class Administration {
-  /** Of each request, from when its turn has come. */
+  /** The time-out of a request, counted from when it leaves the queue. */
   static final long TIMEOUT_NANOS = 3 * Durations.PATIENCE;
   /** Hosts that start together find each other within this time. */
   private static final long GATHER_NANOS = Durations.PATIENCE;
@@ -67,8 +67,8 @@ public final class Administration {
   /** The shapes that a new group can have. Does not block. */
   public interface Shapes {
     /**
-     * For so many hosts, whose level may have no resolved variants. Refuses with an
-     * IllegalArgumentException.
+     * The shape for a cluster of {@code hosts}; {@code resolved} says whether its level stores
+     * resolved variants. Refuses with an IllegalArgumentException.
      */
     Shape of(int hosts, boolean resolved);
   }
@@ -127,7 +127,10 @@ public final class Administration {
             .equals(live);
   }
 
-  /** Carries out the order; false, without asking the master, while the level has no constants. */
+  /**
+   * Carries out the order; false, without asking the placement service, while the level has no
+   * constants.
+   */
   public void define(Order.Define order, Request<Boolean> request) {
     if (entries.has(Feature.CONSTANTS) || level.isRising()) {
       begin(request, job -> job.order(order, () -> job.done(true)));
@@ -167,7 +170,7 @@ public final class Administration {
     }));
   }
 
-  /** Refuses all if one of them would be refused. */
+  /** Plans the new shapes, and refuses all if one of them would be refused. */
   public void plan(List<NewShape> shapes, Request<List<GroupPlan>> request) {
     begin(request, job -> job.current(() -> {
       Directory trial = Directory.trial(entries);
@@ -175,12 +178,12 @@ public final class Administration {
     }));
   }
 
-  /** For a shape that has passed its plan. */
+  /** Gives a group a new shape, which must have passed {@link #plan}. */
   public void reshape(NewShape shape, Request<Void> request) {
     begin(request, job -> job.order(orders.of(shape), () -> job.done(null)));
   }
 
-  /** Any change that needs no shape. */
+  /** Carries out a change that leaves the shapes of groups alone. */
   public void change(HostChange change, Request<Void> request) {
     begin(request, job -> job.current(() -> {
       if (change instanceof HostChange.Delete delete) {
@@ -215,7 +218,10 @@ public final class Administration {
     }));
   }
 
-  /** While the group was asked, it may have moved, or another may have got its name. */
+  /**
+   * Reads the entry again: while the group was asked for consent, it may have moved, or another
+   * group may have got its name.
+   */
   private void erase(Job<Void> job, GroupEntry asked) {
     GroupId id = asked.id();
     List<Copy> copies =
@@ -261,7 +267,10 @@ public final class Administration {
         () -> job.done(Forecast.of(entries, hosts.get(), judge, withinLevel(order.get())))));
   }
 
-  /** The master would take it if all hosts could read it, and that would end their way back. */
+  /**
+   * Refuses an order above the cluster's level. The placement service would accept it if all hosts
+   * could read it, and they could then no longer roll back.
+   */
   private Order withinLevel(Order order) {
     int needed = Wire.levelOf(order.encode());
     if (needed > entries.level()) {

@@ -30,28 +30,31 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Asks the rules of configurations about groups, as the directory describes them. A copy counts as
- * a member that answers if it runs, and a passive acceptor always. For one thread.
+ * Asks the rules of configurations about groups, as the directory describes them. A replica counts
+ * as a member that answers if it runs, and a passive acceptor always. Not thread-safe.
  */
 public final class GroupJudge implements Placer.Health {
   private final Function<Shape, Optional<ShapeRules>> known;
-  /** Thousands of groups ask the same. */
+  /** A cache, because thousands of groups ask the same question. */
   private final Map<Question, OptionalInt> answers = new LinkedHashMap<>();
 
   /**
-   * One answer holds for all groups that agree in these.
+   * The key of the cache: groups with equal keys tolerate the same failures.
    *
-   * @param running whether the copy at each position runs
+   * @param running whether the replica at each position runs
    * @param ranks the order of their names, by which a grid places them
    */
   private record Question(Shape shape, List<Boolean> running, List<Integer> ranks) {}
 
-  /** {@code known} is as {@link HostContext.Environment#rules}. */
+  /** {@code known} finds the rules of a shape, like {@link HostContext.Environment#rules}. */
   public GroupJudge(Function<Shape, Optional<ShapeRules>> known) {
     this.known = known;
   }
 
-  /** The members may still be those that leave, so each of these stands in for one that is down. */
+  /**
+   * In a move, the leaving replicas may still be members, so each of them stands in for one that is
+   * down.
+   */
   @Override
   public boolean mayWork(GroupEntry group, Predicate<Copy> runs) {
     List<Boolean> running = running(group, runs);
@@ -64,7 +67,10 @@ public final class GroupJudge implements Placer.Health {
         && tolerates(group, running).orElse(usuallySuffice(group.shape(), running) ? 0 : -1) >= 0;
   }
 
-  /** The same with the master in mind: only that can suspend a copy of its groups. */
+  /**
+   * Whether the group may work, and the placement service too if the group needs it to suspend a
+   * replica.
+   */
   boolean serves(GroupEntry group, Entries entries, Predicate<Copy> works) {
     Layout layout = group.layout();
     return mayWork(group, works) && (!group.usesMaster() || layout.degraded()
@@ -73,8 +79,8 @@ public final class GroupJudge implements Placer.Health {
   }
 
   /**
-   * Whether that copy, if it is the leader in office, goes on although no new leader could be
-   * elected. False without the group's plugins.
+   * Whether {@code leader}, if it is in office, goes on although no new leader could be elected.
+   * False without the group's plugins.
    */
   boolean dependsOn(GroupEntry group, Copy leader, Predicate<Copy> runs) {
     Set<NodeId> failed = down(group, runs);
@@ -84,7 +90,9 @@ public final class GroupJudge implements Placer.Health {
         .filter(tolerance -> tolerance.dependsOn(leader.id(), failed)).isPresent();
   }
 
-  /** For a host that lacks the plugins of the group. */
+  /**
+   * An estimate of whether the running replicas suffice, for a host that lacks the group's plugins.
+   */
   private static boolean usuallySuffice(Shape shape, List<Boolean> running) {
     return shape.mastered() || !shape.passives().isEmpty()
         || 2 * Collections.frequency(running, true) > running.size();
@@ -118,7 +126,7 @@ public final class GroupJudge implements Placer.Health {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Refuses with an IllegalArgumentException unless that shape can have so many copies. */
+  /** Refuses with an IllegalArgumentException unless that shape can have so many replicas. */
   void requireSize(Shape shape, int copies) {
     Shape resized = shape.resized(copies);
     List<Copy> any = IntStream.rangeClosed(1, copies)
@@ -130,7 +138,7 @@ public final class GroupJudge implements Placer.Health {
     });
   }
 
-  /** The same for each number, as a group at every host needs. */
+  /** Refuses a shape that does not fit every number of replicas, as a group at every host must. */
   public void requireAnySize(Shape shape) {
     try {
       IntStream.rangeClosed(1, GroupSpec.MAX_COPIES).forEach(size -> requireSize(shape, size));
@@ -140,7 +148,7 @@ public final class GroupJudge implements Placer.Health {
     }
   }
 
-  /** Plays the order on that directory. Refuses with an IllegalArgumentException. */
+  /** Runs {@code order} on {@code trial}. Refuses with an IllegalArgumentException. */
   GroupPlan plan(Directory trial, Order.Reshape order) {
     Entries entries = trial.entries();
     String name = order.group().name();
@@ -161,7 +169,10 @@ public final class GroupJudge implements Placer.Health {
     }
   }
 
-  /** The era changes before any replica restarts, so each must run it with the keys that it has. */
+  /**
+   * The era changes before any replica restarts, so each replica must run the new era with the keys
+   * that it has.
+   */
   private void require(GroupEntry before, GroupEntry after, Predicate<Copy> runs) {
     Configuration last = rules(before.shape()).of(before.shape(), before.layout().copies())
         .authority(before.shape().mastered() ? Authority.MASTER : Authority.LOG);
@@ -184,7 +195,7 @@ public final class GroupJudge implements Placer.Health {
     }
   }
 
-  /** The directory does not know who leads, so any running copy may. */
+  /** The directory does not know who leads, so any running replica may. */
   private boolean needsItsLeader(GroupEntry group, Predicate<Copy> runs) {
     return group.layout().copies().stream().filter(runs).findFirst()
         .filter(copy -> dependsOn(group, copy, runs)).isPresent();

@@ -32,7 +32,7 @@ final class GroupReports {
   private final Liveness hosts;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports;
   private final Map<NodeId, Map<Long, ReplicaReport>> relayed;
-  /** The status of a group asks dozens of times for each of its copies. */
+  /** A cache by replica number: the status of a group needs each report dozens of times. */
   private final Map<Long, ReplicaReport> found = new LinkedHashMap<>();
 
   /** {@code reports} has the hosts that have answered, and their replicas by number. */
@@ -42,8 +42,8 @@ final class GroupReports {
   }
 
   /**
-   * {@code relayed} has the same for hosts behind a cut link. Their copies show that a group
-   * serves, but not that it could do without another host.
+   * {@code relayed} has the reports of hosts that only other hosts can reach. Their replicas show
+   * that a group serves, but not that it could do without another host.
    */
   GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
       Map<NodeId, Map<Long, ReplicaReport>> reports,
@@ -82,7 +82,7 @@ final class GroupReports {
         unchecked.isEmpty() ? needs : needs(group, this::works));
   }
 
-  /** In a move, a copy that is not a member yet, or not any more, is no fault. */
+  /** In a move, a replica that is not a member yet, or not any more, is no fault. */
   boolean isComplete(GroupEntry group) {
     int working = 0;
     for (Copy copy : group.layout().all()) {
@@ -117,8 +117,8 @@ final class GroupReports {
   }
 
   /**
-   * Whether a copy leads and goes on, although too few work to elect another one. Beside
-   * auxiliaries only the leader knows which copies it has suspended, so its word counts.
+   * Whether a replica leads and goes on, although too few work to elect another one. Beside
+   * auxiliaries only the leader knows which replicas it has suspended, so its word counts.
    */
   private boolean dependsOnLeader(GroupEntry group, Function<Copy, ReplicaReport> report) {
     Predicate<Copy> works = copy -> report.apply(copy).health().isReady();
@@ -133,14 +133,14 @@ final class GroupReports {
         .filter(report -> report.state() != ReplicaReport.State.WAITING);
   }
 
-  /** Whether too many copies were lost with their directories. */
+  /** Whether too many replicas were lost with their directories. */
   boolean isLost(GroupEntry group) {
     return !judge.mayWork(group, entries::exists);
   }
 
   /**
-   * Whether a copy is ready, and enough others can join it. A host that has not been heard yet, as
-   * just after the start of this one, may have such a copy.
+   * Whether a replica is ready, and enough others can join it. A host that has not been heard yet,
+   * as just after the start of this one, may have such a replica.
    */
   boolean worksSomewhere(GroupEntry group) {
     return judge.mayWork(group, copy -> runs(copy) || isUnreported(copy))
@@ -169,13 +169,16 @@ final class GroupReports {
             .findFirst();
   }
 
-  /** Unchecked copies probably let the group serve, but nobody should rely on them. */
+  /** Unchecked replicas probably let the group serve, but nobody should rely on them. */
   private OptionalInt toleratesProven(GroupEntry group) {
     int proven = Math.max(0, judge.tolerates(group, this::isProven).orElse(0));
     return tolerates(group).stream().map(more -> Math.min(more, proven)).findFirst();
   }
 
-  /** The directory knows neither how far a change is, nor who is suspended without a master. */
+  /**
+   * The directory knows neither how far a change is, nor who is suspended while the placement
+   * service is down.
+   */
   private boolean hasUnknownVoters(GroupEntry group) {
     Layout layout = group.layout();
     return layout.moving() || lacksMaster(group)
@@ -183,7 +186,7 @@ final class GroupReports {
   }
 
   /**
-   * A copy that does not work may still have the only current data. A passive acceptor that has
+   * A replica that does not work may still have the only current data. A passive acceptor that has
    * failed shows only as the warning of a replica.
    */
   private List<NodeId> needs(GroupEntry group, Predicate<Copy> counts) {
@@ -197,7 +200,10 @@ final class GroupReports {
         .toList();
   }
 
-  /** That host may be all that joins the two ends of a cut link. */
+  /**
+   * Whether {@code copy} works without {@code host}, which may be the only bridge over a broken
+   * link.
+   */
   private boolean worksWithout(NodeId host, GroupEntry group, Copy copy) {
     List<NodeId> unheard = hosts.conditionOf(copy.host()).unheard();
     return works(copy) && !copy.host().equals(host)
@@ -205,7 +211,10 @@ final class GroupReports {
             other -> unheard.contains(other.host()) && !other.host().equals(host) && works(other)));
   }
 
-  /** Such a copy is of no use until its host restarts, and a move may wait for just that. */
+  /**
+   * Whether the group's replicas at {@code host} have stopped. They are of no use until the host
+   * restarts, and a move may wait for just that.
+   */
   private boolean hasStoppedAt(NodeId host, GroupEntry group) {
     return reports.containsKey(host) && group.layout().all().stream()
         .filter(copy -> copy.host().equals(host)).noneMatch(this::runs);
@@ -223,7 +232,7 @@ final class GroupReports {
     return of(copy).state() != ReplicaReport.State.STOPPED;
   }
 
-  /** A copy of which nothing is known has a problem. */
+  /** A replica of which nothing is known has a problem. */
   ReplicaReport of(Copy copy) {
     return found.computeIfAbsent(copy.number(), number -> find(copy));
   }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class LoadQueue {
   /** By then the idle replicas have made all the room that they can. */
   private static final long OVERDUE_NANOS = 3 * Durations.PATIENCE;
-  /** Each question may look at the heap. */
+  /** Limits the failed reservations in one pass, because each may measure the heap. */
   private static final int MOST_REFUSALS = 8;
 
   private final HostContext context;
@@ -36,7 +36,10 @@ final class LoadQueue {
     return false;
   }
 
-  /** Gives those to {@code start} that have room now. One that is too large holds up no other. */
+  /**
+   * Passes the replicas that have room now to {@code start}. One that is too large holds up no
+   * other.
+   */
   void admitMore(Consumer<LocalReplica> start) {
     int refused = 0;
     for (LocalReplica replica : List.copyOf(waits.keySet())) {
@@ -70,7 +73,9 @@ final class LoadQueue {
     return has(replica) && refusal(replica).isEmpty() && waits.get(replica).tasks().add(task);
   }
 
-  /** Present if it has waited too long. It still starts when there is room. */
+  /**
+   * Why {@code replica} is refused, if it has waited too long. It still starts when there is room.
+   */
   Optional<String> refusal(LocalReplica replica) {
     return Optional.ofNullable(waits.get(replica))
         .filter(this::isOverdue)

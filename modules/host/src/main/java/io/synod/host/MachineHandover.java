@@ -24,7 +24,7 @@ final class MachineHandover {
 
   private enum Stage { RUNS, CLOSING }
 
-  /** {@code waiting} runs when it ends. */
+  /** One replica's hold on the state machine. The tasks in {@code waiting} run when it ends. */
   private record Hold(LocalReplica holder, Stage stage, List<Runnable> waiting) {}
 
   MachineHandover(Function<String, List<LocalReplica>> replicas, Consumer<Runnable> loop,
@@ -43,7 +43,10 @@ final class MachineHandover {
     return !holds.containsKey(name(replica)) && waitingBefore(replica).isEmpty();
   }
 
-  /** The directory is no state machine of the application. */
+  /**
+   * The oldest replica of the group that is to start before {@code replica}. The placement service
+   * is exempt: its state machine is not the application's.
+   */
   Optional<LocalReplica> waitingBefore(LocalReplica replica) {
     return replicas.apply(name(replica)).stream().filter(other -> !other.group().isMaster())
         .filter(other -> other.copy().number() < replica.copy().number() && other.isStartable())
@@ -62,7 +65,7 @@ final class MachineHandover {
     return hold != null && replica.isStartable() && hold.waiting().add(task);
   }
 
-  /** Something has changed for a replica of that group. */
+  /** Called when a replica of {@code group} has changed: the holder may have to give way. */
   void review(String group) {
     Hold hold = holds.get(group);
     if (hold == null || hold.stage() == Stage.CLOSING || hold.holder().running().isEmpty()) {
@@ -73,13 +76,13 @@ final class MachineHandover {
     if (holder.group().layout().isSuperseded(holder.copy())) {
       holds.put(group, closing);
       holder.running().orElseThrow().closeMachine(() -> loop.accept(() -> release(closing)));
-    } else if (waitingBefore(holder).isPresent()) { // that has failed, and gets another try
+    } else if (waitingBefore(holder).isPresent()) { // it has failed, and gets another try
       holds.put(group, closing);
       holder.restart();
     }
   }
 
-  /** It no longer runs. */
+  /** Called when {@code replica} has stopped. */
   void ended(LocalReplica replica) {
     Optional.ofNullable(holds.get(name(replica))).filter(hold -> hold.holder() == replica)
         .ifPresent(this::release);

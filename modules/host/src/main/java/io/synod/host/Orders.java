@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Turns requests into orders for the master, by what this host knows now. Refuses with an
- * IllegalArgumentException.
+ * Turns requests into orders for the placement service, by what this host knows now. Refuses with
+ * an IllegalArgumentException.
  */
 final class Orders {
   private final HostContext context;
@@ -78,7 +78,10 @@ final class Orders {
         !spec.hosts().isEmpty() && entries.has(Feature.GROUP_PLACEMENT));
   }
 
-  /** It begins at the hosts that are well, because a new group needs all its hosts once. */
+  /**
+   * The first shape of a group at every host. It counts only usable hosts, because a new group
+   * needs all its hosts once.
+   */
   private Shape atEveryHost(NewGroup group) {
     Shape any = group.shapes().of(GroupSpec.MAX_COPIES, true);
     judge.requireAnySize(any);
@@ -103,7 +106,10 @@ final class Orders {
         .findFirst();
   }
 
-  /** A restored group needs none, because its first snapshot has a floor in every release. */
+  /**
+   * A restored group needs no floor of fencing tokens, because its first snapshot has a floor in
+   * every release.
+   */
   private long tokenFloor(NewGroup group) {
     String name = group.spec().name();
     if (entries.has(Feature.TOKEN_FLOORS)) {
@@ -156,7 +162,10 @@ final class Orders {
     }
   }
 
-  /** Below the level of {@link Order.Reshape#unfit}, a sick host can only pass for down. */
+  /**
+   * Below the level of {@link Order.Reshape#unfit}, the only way to avoid a sick host is to report
+   * it as down.
+   */
   private List<NodeId> keptFor(NewShape wanted, List<NodeId> up) {
     List<NodeId> sound = up.stream().filter(hosts.get().usable()::contains).toList();
     return sound.size() >= wanted.shape().roles().size() && !wanted.group().layout().moving()
@@ -218,7 +227,7 @@ final class Orders {
     return resolved(name);
   }
 
-  /** A group that has stored its variant. */
+  /** The entry of that group; refuses one that has not stored its variant yet. */
   GroupEntry resolved(String name) {
     return Optional.of(group(name)).filter(group -> group.shape().resolved().isPresent())
         .orElseThrow(() -> new IllegalArgumentException(name + " has not told the placement service"

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 final class ReplicaChecks {
   /** A load takes all hosts of a group about 10 ms of processor time together. */
   private static final int PER_SECOND = 40;
-  /** No more than may start at once in any case, so that other replicas go first. */
+  /** Not above the lowest limit on concurrent starts, so that other replicas go first. */
   private static final int AT_ONCE = 8;
   /** A load that takes longer no longer holds up the others, and shows what it waits for. */
   private static final long LOADING_NANOS = Durations.PATIENCE;
@@ -34,12 +34,15 @@ final class ReplicaChecks {
   private final HostContext context;
   private final Predicate<GroupEntry> mayWork;
   private final Set<LocalReplica> due = new LinkedHashSet<>();
-  /** Due, but too many hosts of their groups are down. They could not be unloaded again. */
+  /**
+   * Replicas that are due, but could not be unloaded again, because too many hosts of their groups
+   * are down.
+   */
   private final Set<LocalReplica> postponed = new LinkedHashSet<>();
-  /** They become due when a host that they have missed is back. */
+  /** Replicas that were unloaded while a peer's host was down. They become due when it is back. */
   private final Set<LocalReplica> missingHosts = new LinkedHashSet<>();
   private final Map<LocalReplica, Load> loads = new LinkedHashMap<>();
-  /** When the log last had the progress; empty while no check runs. */
+  /** When the progress was last logged; empty while no check runs. */
   private OptionalLong loggedAt = OptionalLong.empty();
 
   private record Load(long since, ReplicaReport recorded) {}
@@ -49,12 +52,12 @@ final class ReplicaChecks {
     this.mayWork = mayWork;
   }
 
-  /** An earlier run of the host has unloaded it. */
+  /** Called for a replica that an earlier run of the host has unloaded. */
   void stored(LocalReplica replica) {
     due.add(replica);
   }
 
-  /** It has just been unloaded. */
+  /** Called when {@code replica} has just been unloaded. */
   void unloaded(LocalReplica replica) {
     if (hasPeerBack(replica)) {
       due.add(replica);
@@ -78,14 +81,14 @@ final class ReplicaChecks {
     missingHosts.removeIf(replica -> hasPeerBack(replica) && due.add(replica));
   }
 
-  /** Just before that replica starts. */
+  /** Called just before {@code replica} starts. */
   void starts(LocalReplica replica) {
     forget(replica);
     replica.unloaded()
         .ifPresent(rest -> loads.put(replica, new Load(context.clock().nanos(), rest.report())));
   }
 
-  /** It has stopped, or is retired. */
+  /** Called when {@code replica} has stopped or is retired. */
   void forget(LocalReplica replica) {
     due.remove(replica);
     postponed.remove(replica);
@@ -117,14 +120,16 @@ final class ReplicaChecks {
     return context.clock().nanos() - load.since() >= LOADING_NANOS;
   }
 
-  /** Ends the loads whose own reports say all from now on. */
+  /** Forgets the loads that are over, so that those replicas report for themselves again. */
   void review() {
     loads.entrySet().removeIf(load ->
         isRestored(load.getKey()) && (load.getKey().works() || isLate(load.getValue())));
     logProgress();
   }
 
-  /** Those to load in an interval of that length, in which so many replicas are starting. */
+  /**
+   * The replicas to load in the next {@code intervalNanos}, while {@code starting} others start.
+   */
   List<LocalReplica> next(long intervalNanos, int starting) {
     if (due.isEmpty()) {
       return List.of();

@@ -31,11 +31,16 @@ import java.util.stream.Stream;
 final class ReplicaTable {
   /** A replica that has found no leader by then makes room for the next one. */
   private static final long STARTING_NANOS = Duration.ofSeconds(2).toNanos();
-  /** So many resting replicas learn of a failure in a second. Those with requests know at once. */
+  /**
+   * So many quiescent replicas learn of a failure in a second. Those with requests know at once.
+   */
   private static final int TOLD_PER_SECOND = 1_000;
-  /** Each one that wakes adds work for seconds, which a busy host would never catch up with. */
+  /**
+   * The rate while the host is busy: each replica that wakes adds work for seconds, which the host
+   * would never catch up with.
+   */
   private static final int TOLD_WHILE_BUSY = 25;
-  /** So many groups tell the master their variant in one tick. Each then wakes. */
+  /** So many groups tell the placement service their variant in one tick. Each then wakes. */
   private static final int RESOLVED_AT_ONCE = 16;
 
   private final HostContext context;
@@ -46,16 +51,16 @@ final class ReplicaTable {
   private final Map<Long, LocalReplica> byNumber = new LinkedHashMap<>();
   private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
   private final Set<LocalReplica> waiting = new LinkedHashSet<>();
-  /** Those of them whose peers are awake. */
+  /** The waiting replicas whose peers are awake. They start first. */
   private final Set<LocalReplica> awaited = new LinkedHashSet<>();
   private final Map<LocalReplica, Long> startedAt = new LinkedHashMap<>();
   private final Window starting = new Window();
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
   private final Set<LocalReplica> unresolved = new LinkedHashSet<>();
   private final Set<LocalReplica> withoutSpace = new LinkedHashSet<>();
-  /** Those that may have begun or ceased to work since they were last found at rest. */
+  /** The replicas that may have begun or ceased to work since they were last found quiescent. */
   private final Set<LocalReplica> unsettled = new LinkedHashSet<>();
-  /** The numbers of the copies that an earlier directory of this host had, by group. */
+  /** The numbers of the replicas that an earlier directory of this host had, by group. */
   private final Map<String, List<Long>> lost = new TreeMap<>();
   private final MachineHandover handover;
   private final IdleReplicas idle;
@@ -173,7 +178,7 @@ final class ReplicaTable {
     }
   }
 
-  /** The disk is not full. */
+  /** Called while the disk has space. */
   void onSpace() {
     withoutSpace.forEach(LocalReplica::onSpace);
     withoutSpace.stream().filter(LocalReplica::isWaiting).forEach(waiting::add);
@@ -188,12 +193,14 @@ final class ReplicaTable {
     }
   }
 
-  /** Two, while a copy is made again at the same host. */
+  /** The replicas of {@code group} here: two while one is made again at the same host. */
   List<LocalReplica> of(String group) {
     return byGroup.getOrDefault(group, List.of());
   }
 
-  /** Present if the master's replica here has stopped. Other hosts are then not to blame. */
+  /**
+   * Present if the placement service's replica here has stopped. Other hosts are then not to blame.
+   */
   Optional<String> masterFailure() {
     List<ReplicaReport> reports =
         of(GroupEntry.MASTER.name()).stream().map(LocalReplica::lastReport).toList();
@@ -211,7 +218,7 @@ final class ReplicaTable {
     return byNumber.values();
   }
 
-  /** The numbers of the copies here that do not work. It does not look at those that rest. */
+  /** The numbers of the replicas here that do not work. It skips the quiescent ones. */
   List<Long> notWorking() {
     unsettled.removeIf(replica -> !byNumber.containsKey(replica.copy().number())
         || replica.works() && replica.lastReport().resting());
@@ -265,7 +272,7 @@ final class ReplicaTable {
         replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
   }
 
-  /** As {@link #need}, but a busy host only queues it. */
+  /** Starts {@code replica} like {@link #need}, but a busy host only queues it. */
   void needSoon(LocalReplica replica) {
     if (!replica.isStartable() || !postpones(replica)) {
       need(replica);
@@ -293,7 +300,10 @@ final class ReplicaTable {
     return handover.afterTurn(replica, task);
   }
 
-  /** What the host tells others about it. One that waits for room may be behind its group. */
+  /**
+   * What the host tells others about {@code replica}. One that waits for room may be behind its
+   * group.
+   */
   ReplicaReport reportOf(LocalReplica replica) {
     ReplicaReport report = checks.reportOf(replica);
     return !queue.has(replica) ? report
@@ -349,7 +359,7 @@ final class ReplicaTable {
     }
   }
 
-  /** Each loaded group decides an entry for a new level, so the resting ones learn gradually. */
+  /** Each loaded group decides an entry for a new level, so the quiescent ones learn gradually. */
   void followLevel() {
     if (level != records.entries().level()) {
       level = records.entries().level();

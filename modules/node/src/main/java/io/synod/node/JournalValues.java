@@ -29,7 +29,7 @@ public final class JournalValues implements JournaledLog {
   private final Worker worker;
   private final int spanBytes;
   private final ArrayDeque<Span> spans = new ArrayDeque<>();
-  /** The answer to the last question, which is usually that to the next one. */
+  /** The span that the last look-up found. The next look-up usually needs it too. */
   private Span found = new Span(0);
   private long last;
   private long checkpoint;
@@ -50,7 +50,7 @@ public final class JournalValues implements JournaledLog {
 
   /** The durable records of the journal. */
   public interface Records {
-    /** Visits those from the first position to the last, both included. */
+    /** Visits the records from position {@code first} to {@code last}, both included. */
     void read(long first, long last, Consumer<DurableRecord> visitor) throws StorageException;
   }
 
@@ -103,7 +103,7 @@ public final class JournalValues implements JournaledLog {
     this.spanBytes = spanBytes;
   }
 
-  /** That record was replayed or appended. */
+  /** Indexes a record that was replayed or appended. */
   public void add(DurableRecord record, long position, int bytes) {
     if (record instanceof DurableRecord.Checkpoint begun) {
       checkpoint = position;
@@ -160,7 +160,10 @@ public final class JournalValues implements JournaledLog {
         .mapToLong(span -> span.bytes).sum();
   }
 
-  /** After the first wait, the index has all records so far. After the second, they are durable. */
+  /**
+   * Waits for two fsyncs: after the first, the index has all records so far, and after the second
+   * they are durable.
+   */
   @Override
   public void read(InstanceId from, InstanceId upTo, int maxBytes, Consumer<List<Value>> then) {
     effects.afterSync(() -> {

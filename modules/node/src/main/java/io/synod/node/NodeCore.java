@@ -209,7 +209,7 @@ public final class NodeCore implements MessageHandler {
 
   @Override
   public void onMessage(NodeId from, Message message) {
-    events.dispatch(); // of timers
+    events.dispatch(); // the events that timers have caused
     boolean isLocal = !(message instanceof Labeled)
         && (from.equals(layers.context().self()) || peers.eras().isPassive(from));
     if (isLocal || store.cluster().admits(from, message)) {
@@ -379,14 +379,14 @@ public final class NodeCore implements MessageHandler {
     if (peers.disks().update()) {
       leadership.check();
     }
-    // These add entries, which would otherwise wait for the next turn.
+    // The next steps add entries, which would otherwise wait for the next turn.
     tenure.endOfTurn();
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
     if (layers.consensus().inFlight() == 0) { // only now does that mean that nothing waits
       replication.replica().proposesNothing();
     }
-    // These act on the log as this turn leaves it, in any order.
+    // The next steps act on the log as this turn leaves it, in any order.
     state.snapshots().endOfTurn();
     register.endOfTurn();
     replication.time().endOfTurn();
@@ -413,12 +413,12 @@ public final class NodeCore implements MessageHandler {
     replication.replica().submitFenced(() -> tenure.token().equals(own), command, then);
   }
 
-  /** For its host; empty for a single node. */
+  /** Tells a host whether this node is idle; empty for a single node. */
   public Optional<Activity> activity() {
     return activity;
   }
 
-  /** Whether its store has nothing of any cluster. */
+  /** Whether this node's store has nothing of any cluster. */
   public boolean isEmpty() {
     return store.isEmpty();
   }
@@ -429,9 +429,10 @@ public final class NodeCore implements MessageHandler {
   }
 
   /**
-   * Asks {@code StateMachine.beforeDeletion}.
+   * Asks {@code StateMachine.beforeDeletion}, and calls one of the three consumers.
    *
-   * @param failed gets what it has thrown
+   * @param then gets the result
+   * @param failed gets a description of what the method has thrown
    * @param late gets the reason for a time-out
    */
   public void beforeDeletion(
@@ -558,7 +559,10 @@ public final class NodeCore implements MessageHandler {
     }
   }
 
-  /** Its layers, with the election that counts also while the members have different ones. */
+  /**
+   * This node's layers. Their election also works while the members have different election
+   * plugins.
+   */
   public ProtocolStack layers() {
     return layers;
   }

@@ -88,7 +88,7 @@ final class StopCheck {
     } else if (!tolerance.survives(Collections.singleton(leaving))) {
       then.accept(Optional.of(whyIndispensable(active)));
     } else if (context.clock().nanos() - begin < GIVE_UP_NANOS) {
-      // The fit replicas too, because what they have said about their state machines expires.
+      // Asks the fit replicas too, because what they have said about their state machines expires.
       Stream.concat(unfit.keySet().stream(), active.learners().stream()).distinct()
           .filter(id -> !id.equals(context.self())).forEach(peers.eras()::ask);
       TimerKind.RETRANSMISSION.after(context.timers(), Durations.REPORT, this::run);
@@ -138,7 +138,9 @@ final class StopCheck {
         : "the cluster needs it while " + suspended + " cannot vote: start them, and wait";
   }
 
-  /** With a master, each new leader and each suspension needs it. */
+  /**
+   * Checks the configuration master, if there is one: each new leader and each suspension needs it.
+   */
   private void checkMaster(Configuration active, Set<NodeId> failed) {
     if (core.layers().configurations().decidedByLog(active)) {
       then.accept(Optional.empty());

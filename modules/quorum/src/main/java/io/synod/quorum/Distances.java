@@ -52,14 +52,14 @@ public final class Distances {
     return one.compareTo(other) <= 0 ? one + ":" + other : other + ":" + one;
   }
 
-  /** The same with a measurement, unless a shorter one is known. */
+  /** These distances with {@code time} for one pair, unless a shorter time is known for it. */
   public Distances withShorter(String one, String other, Duration time) {
     SortedMap<String, Duration> more = new TreeMap<>(known);
     more.merge(key(one, other), time, (was, now) -> was.compareTo(now) <= 0 ? was : now);
     return new Distances(more);
   }
 
-  /** These, and for the other pairs of those sites the times of {@code others}. */
+  /** These distances, completed from {@code others} for the remaining pairs of {@code sites}. */
   public Distances orElse(Distances others, Collection<String> sites) {
     Distances all = this;
     for (String one : sites) {
@@ -96,7 +96,7 @@ public final class Distances {
         .distinct().sorted().toList();
   }
 
-  /** The sites and regions that have a round trip here, but are not among those. */
+  /** The sites and regions that have a round trip here, but are not among {@code sites}. */
   public List<String> unknown(Collection<String> sites) {
     return known.keySet().stream().filter(pair -> !pair.equals(ANY))
         .flatMap(pair -> Stream.of(pair.split(":", -1))).distinct()

@@ -30,7 +30,9 @@ final class ThresholdQuorums extends AbstractQuorumSystem {
         Threshold.ofAcceptors(write, IntStream.range(0, acceptors.size())));
   }
 
-  /** The same, but refuses sizes that do not intersect. {@code keys} have chosen them. */
+  /**
+   * Counted quorums that must intersect. A refusal names {@code keys}, which have set the sizes.
+   */
   static QuorumSystem counted(List<NodeId> acceptors, int read, int write, String keys) {
     QuorumSystem system = counted(acceptors, read, write);
     int size = acceptors.size();

@@ -26,7 +26,7 @@ public final class ReplayedJournal {
     delivered(delivered);
   }
 
-  /** The log up to there is delivered, or replaced by a snapshot. */
+  /** The log up to {@code upTo} is delivered, or replaced by a snapshot. */
   void delivered(InstanceId upTo) {
     if (!isDelivered && !upTo.before(end)) {
       isDelivered = true;
@@ -43,7 +43,9 @@ public final class ReplayedJournal {
     return end;
   }
 
-  /** Runs {@code then} when they are applied, except those that wait for a skip. */
+  /**
+   * Runs {@code then} when the replayed decisions are applied, except those that wait for a skip.
+   */
   public void whenApplied(Runnable then) {
     if (isDelivered) {
       machine.calls().append(Call.marker(then));

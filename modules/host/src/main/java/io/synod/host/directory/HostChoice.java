@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses the host for a copy: first by zone, then by the number of copies, then by name. */
+/** Chooses the host for a replica: first by zone, then by the number of replicas, then by name. */
 public final class HostChoice {
   private final Entries entries;
   private final Loads loads;
@@ -30,8 +30,8 @@ public final class HostChoice {
   }
 
   /**
-   * The hosts among which an order lets the master choose: the healthiest that suffice for that
-   * shape, and those of the {@code given} ones that are up. With sites, any may be needed.
+   * The hosts among which an order lets the placement service choose: the healthiest that suffice
+   * for that shape, and those of the {@code given} ones that are up. With sites, any may be needed.
    */
   public static List<NodeId> offered(
       Entries entries, Placer.Absences hosts, List<NodeId> given, Shape shape) {
@@ -50,7 +50,7 @@ public final class HostChoice {
     return serving.size();
   }
 
-  /** How many of them could take a copy of that shape. */
+  /** How many hosts could take a replica of {@code shape}. */
   public int able(Shape shape) {
     return (int) free(List.of(), shape).count();
   }
@@ -59,7 +59,7 @@ public final class HostChoice {
     return serving.stream().anyMatch(host -> host.name().equals(name));
   }
 
-  /** The best host for the copy at that position, besides those that have the other copies. */
+  /** The best host for the replica at that position, besides those that have the other replicas. */
   Optional<NodeId> beside(List<NodeId> others, Shape shape, int position) {
     return free(others, shape).filter(host -> isInSite(host, shape, position)).min(Comparator
         .<NodeId>comparingLong(host -> inZoneOf(host, others)).thenComparingInt(loads::copies));
@@ -69,7 +69,7 @@ public final class HostChoice {
     return shape.allows(position, zone(host));
   }
 
-  /** Refuses a host that is not in the site of the copy at that position. */
+  /** Refuses a host that is not in the site of the replica at that position. */
   void requireSite(NodeId host, Shape shape, int position) {
     if (!isInSite(host, shape, position)) {
       throw new IllegalArgumentException("that replica must be in the zone "
@@ -100,7 +100,7 @@ public final class HostChoice {
     return loads.copies(host.name()) < host.profile().capacity();
   }
 
-  /** How many of the others share a zone with that host. */
+  /** How many of {@code others} share a zone with {@code host}. */
   long inZoneOf(NodeId host, List<NodeId> others) {
     String zone = zone(host);
     return others.stream().filter(other -> zone(other).equals(zone)).count();
@@ -127,7 +127,10 @@ public final class HostChoice {
     return hosts;
   }
 
-  /** These hosts at their positions, and the best others for the copies of that shape. */
+  /**
+   * The {@code given} hosts at their positions, and the best other hosts for the rest of
+   * {@code shape}.
+   */
   List<NodeId> completed(SortedMap<Integer, NodeId> given, Shape shape) {
     SortedMap<Integer, NodeId> hosts = new TreeMap<>(given);
     IntStream.range(0, shape.roles().size()).filter(i -> !given.containsKey(i)).forEach(
@@ -149,7 +152,7 @@ public final class HostChoice {
         "no further host in the zone " + shape.sites().get(position) + " is up and has room");
   }
 
-  /** Refuses a host that cannot take a copy now. */
+  /** Refuses a host that cannot take a replica now. */
   public void require(NodeId name, Shape shape) {
     HostEntry host = entries.host(name).orElseThrow(() -> unknown(name, entries));
     if (!serving.contains(host)) {

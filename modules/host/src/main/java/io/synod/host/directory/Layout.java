@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * Where a group belongs.
  *
  * @param copies by position; none if the group is deleted
- * @param leaving copies that may still have data or votes which the others lack
+ * @param leaving replicas that may still have data or votes which the others lack
  * @param leader the position of the preferred leader
  * @param moving whether the group has still to report that its members are {@code copies}
  * @param pinned whether an operator has chosen the hosts
  * @param degraded whether the group has suspended a member, as it does when it is busy
- * @param returnable the numbers of the leaving copies that have the role of position 0, and are
+ * @param returnable the numbers of the leaving replicas that have the role of position 0, and are
  *     the newest at their hosts
  */
 public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean moving,
@@ -34,13 +34,13 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     }
   }
 
-  /** For a group that the master places, and whose leaving copies cannot return. */
+  /** For a group that the placement service places, and whose leaving replicas cannot return. */
   public Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean moving, boolean pinned,
       boolean degraded) {
     this(copies, leaving, leader, moving, pinned, degraded, GroupPlacement.AUTOMATIC, List.of());
   }
 
-  /** The copies and those that leave. */
+  /** The replicas and those that leave. */
   public List<Copy> all() {
     return leaving.isEmpty() ? copies : Stream.concat(copies.stream(), leaving.stream()).toList();
   }
@@ -57,18 +57,18 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     return copies.get(leader);
   }
 
-  /** Whether its host has a newer copy, which then gets the state machine. */
+  /** Whether the host of {@code copy} has a newer replica, which then gets the state machine. */
   public boolean isSuperseded(Copy copy) {
     return all().stream()
         .anyMatch(other -> other.host().equals(copy.host()) && other.number() > copy.number());
   }
 
-  /** The leaving copies that a new target may name again. */
+  /** The leaving replicas that a new target may name again. */
   Stream<Copy> spares() {
     return leaving.stream().filter(copy -> returnable.contains(copy.number()));
   }
 
-  /** On its way to these copies. The others leave, and some of them may return. */
+  /** The layout during a move to {@code wanted}. The other replicas leave, and some may return. */
   Layout movingTo(List<Copy> wanted, int newLeader, Predicate<Copy> mayReturn) {
     List<Copy> others = all().stream().filter(copy -> !wanted.contains(copy)).toList();
     return new Layout(wanted, others, newLeader, true, pinned, degraded, placement, others.stream()

@@ -10,12 +10,12 @@ import java.util.SortedMap;
 /** A command or a query for the {@link Directory}. Each may arrive twice, or late. */
 public sealed interface Order {
   /**
-   * A host has started. It is refused if its store is older than the master has seen it.
+   * A host has started. It is refused if its store is older than the placement service has seen it.
    *
    * @param mark the last mark of its store, see {@link StoreMarks}
    * @param token of this start, or of an earlier one that has had no answer
    * @param known the version of its copy of the directory
-   * @param founders of the master, for the first host that registers
+   * @param founders of the placement service, for the first host that registers
    */
   record Register(HostEntry.Profile host, long mark, long token, long known, List<NodeId> founders)
       implements Order {
@@ -29,11 +29,11 @@ public sealed interface Order {
   /**
    * Makes a group. Like that of most commands, the result is a version that has the change.
    *
-   * @param first hosts that must have the first copies
-   * @param live hosts among which the master may choose the others
+   * @param first hosts that must have the first replicas
+   * @param live hosts among which the placement service may choose the others
    * @param tokenFloor by the clock of the sender, in case the name has been used before; 0 while
    *     the level has no floors
-   * @param later so many of the last copies of the shape are made when there are hosts for them
+   * @param later so many of the last replicas of the shape are made when there are hosts for them
    * @param pins whether the sender has named all hosts; without it only a group that is not
    *     restored is pinned by that
    */
@@ -47,14 +47,14 @@ public sealed interface Order {
       }
     }
 
-    /** For a group that the master places. */
+    /** For a group that the placement service places. */
     public Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
         boolean restored, long tokenFloor, int later) {
       this(name, shape, first, live, token, restored, tokenFloor, later, GroupPlacement.AUTOMATIC,
           false);
     }
 
-    /** The same with all its copies. */
+    /** For a group that begins with all its replicas. */
     public Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
         boolean restored, long tokenFloor) {
       this(name, shape, first, live, token, restored, tokenFloor, 0);
@@ -64,20 +64,20 @@ public sealed interface Order {
   /** Stores facts for the life of the cluster. A name that has a value keeps it. */
   record Define(SortedMap<String, String> constants) implements Order {}
 
-  /** Deletes that life of a group. */
+  /** Deletes that generation of a group. */
   record Delete(GroupId group) implements Order {}
 
   /**
    * Gives a group other hosts or another leader, unless its entry has changed since.
    *
-   * @param renewed the position of a copy that is made again at the same host, or -1
-   * @param placement if it is present, the group gets it, and as many copies as there are hosts.
-   *     Each host then keeps its copy, whatever its position is
+   * @param renewed the position of a replica that is made again at the same host, or -1
+   * @param placement if it is present, the group gets it, and as many replicas as there are hosts.
+   *     Each host then keeps its replica, whatever its position is
    */
   record Place(GroupId group, long version, List<NodeId> hosts, int renewed, int leader,
       boolean pins, Optional<GroupPlacement> placement) implements Order {
 
-    /** With the same shape and placement. */
+    /** For a move that keeps the shape and the kind of placement. */
     public Place(
         GroupId group, long version, List<NodeId> hosts, int renewed, int leader, boolean pins) {
       this(group, version, hosts, renewed, leader, pins, Optional.empty());
@@ -101,23 +101,23 @@ public sealed interface Order {
   /**
    * Gives a group another shape, unless it has got one since that revision.
    *
-   * @param live hosts among which the master may choose for new copies
+   * @param live hosts among which the placement service may choose for new replicas
    * @param durable whether its replicas keep their state and their votes over a restart
-   * @param unfit the hosts whose copies go first if the group shrinks, the worst one first
+   * @param unfit the hosts whose replicas go first if the group shrinks, the worst one first
    */
   record Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable,
       List<NodeId> unfit) implements Order {
 
-    /** All copies are fit. */
+    /** For a group whose replicas are all fit. */
     public Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable) {
       this(group, revision, shape, live, durable, List.of());
     }
   }
 
-  /** That copy runs with the keys of this revision, and takes part in its group again. */
+  /** That replica runs with the keys of this revision, and takes part in its group again. */
   record Restarted(GroupId group, long revision, long copy) implements Order {}
 
-  /** The last era of a group is that {@link GroupEntry#target}, and each copy has the log. */
+  /** The last era of a group is that {@link GroupEntry#target}, and each replica has the log. */
   record Settle(GroupId group, List<Long> target) implements Order {}
 
   /** Sets the duty of a host, unless its entry has changed since. */

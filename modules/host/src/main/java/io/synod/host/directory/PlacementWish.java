@@ -20,7 +20,10 @@ public record PlacementWish(GroupPlacement placement, List<NodeId> hosts) {
     hosts = List.copyOf(hosts);
   }
 
-  /** Nothing below the level that allows it, so that an earlier release can read the backup. */
+  /**
+   * The wish of {@code group}. It names pinned hosts only if {@code level} allows that, so that an
+   * earlier release can read the backup.
+   */
   public static PlacementWish of(GroupEntry group, int level) {
     Layout layout = group.layout();
     boolean isNamed = layout.placement() == GroupPlacement.MANUAL

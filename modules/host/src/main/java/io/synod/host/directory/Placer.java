@@ -17,13 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the next moves for a directory. In the order of their priority, it replaces lost copies,
- * empties drained hosts, spreads groups over zones, and evens out copies and leaders. Each move for
- * balance makes the hosts strictly more even, so placement comes to rest. It chooses hosts only for
+ * Finds the next moves for a directory. In the order of their priority, it replaces lost replicas,
+ * empties drained hosts, spreads groups over zones, and evens out replicas and leaders. Each move
+ * for balance makes the hosts strictly more even, so placement converges. It chooses hosts only for
  * groups whose placement is automatic. Used once.
  */
 public final class Placer {
-  /** So many groups move at once, for each host that can take copies. */
+  /** So many groups move at once, for each host that can take replicas. */
   private static final int MOVES_PER_HOST = 4;
   /** Each change of leader wakes a group. */
   private static final int MAX_NEW_LEADERS = 256;
@@ -41,10 +41,10 @@ public final class Placer {
   /**
    * How the hosts are.
    *
-   * @param away down for long enough to replace the copies of groups that have suspended them
-   * @param lost down for long enough to replace all their copies
-   * @param sick up, but without the space or the disk for more copies
-   * @param behind up, but not ready because of the copies that they have, or sick a moment ago
+   * @param away down for long enough to replace the replicas of groups that have suspended them
+   * @param lost down for long enough to replace all their replicas
+   * @param sick up, but without the space or the disk for more replicas
+   * @param behind up, but not ready because of the replicas that they have, or sick a moment ago
    * @param full without space for as long as the others are away
    */
   public record Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost,
@@ -54,12 +54,14 @@ public final class Placer {
       this(live, away, lost, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     }
 
-    /** Those that get a copy which needs a place. */
+    /** The hosts that may get a replica which has to move. */
     public List<NodeId> usable() {
       return live.stream().filter(host -> !sick.contains(host)).toList();
     }
 
-    /** Those of them that come first. Only they take part in balancing. */
+    /**
+     * The usable hosts that are not behind. They come first, and only they take part in balancing.
+     */
     public List<NodeId> well() {
       return usable().stream().filter(host -> !behind.contains(host)).toList();
     }
@@ -67,7 +69,10 @@ public final class Placer {
 
   /** Knows what groups tolerate. */
   public interface Health {
-    /** Whether the group can probably go on with the copies that run. It knows better itself. */
+    /**
+     * Whether the group can probably go on with the replicas that run. Only the group itself knows
+     * for sure.
+     */
     boolean mayWork(GroupEntry group, Predicate<Copy> runs);
   }
 
@@ -78,18 +83,21 @@ public final class Placer {
     this.loads = entries.loads().copy();
     this.choice = new HostChoice(entries, loads, absences.well());
     this.lastResort = new HostChoice(entries, loads, absences.usable());
-    // A group without enough copies cannot carry out a move, and must not hold up others.
+    // A group without enough replicas cannot carry out a move, and must not hold up others.
     this.groups = entries.groups().stream().filter(one -> health.mayWork(one, this::isUp)).toList();
     this.moves = (long) movesPerHost * lastResort.size() - groups.stream()
         .filter(group -> group.layout().moving() && canMove(group.layout().copies())).count();
   }
 
-  /** Nothing, if most hosts seem to be down: then the one that asks is probably cut off. */
+  /**
+   * The next moves. There are none if most hosts seem to be down, because this host is then
+   * probably cut off.
+   */
   public static List<Order.Place> next(Entries entries, Absences absences, Health health) {
     return next(entries, absences, health, MOVES_PER_HOST);
   }
 
-  /** The same without a limit for the groups that move at once. */
+  /** Like {@link #next}, but without a limit on the groups that move at once. */
   static List<Order.Place> allAtOnce(Entries entries, Absences absences, Health health) {
     return next(entries, absences, health, Integer.MAX_VALUE);
   }
@@ -122,7 +130,7 @@ public final class Placer {
     return group.layout().placement() == GroupPlacement.AUTOMATIC;
   }
 
-  /** Also during a move, which may wait for the very host that is drained. */
+  /** Keeps {@code group} at every host, even during a move, which may wait for a drained host. */
   private void followHosts(GroupEntry group) {
     List<Copy> rest =
         group.layout().copies().stream().filter(copy -> !isDrained(copy.host())).toList();
@@ -166,7 +174,7 @@ public final class Placer {
         || group.layout().degraded() && absences.away().contains(copy.host());
   }
 
-  /** Such a group has few copies, and suspends one whose disk is full. */
+  /** A group of Vertical Paxos has few replicas, and suspends one whose disk is full. */
   private boolean isShortOfSpace(GroupEntry group, Copy copy) {
     return group.shape().mastered() && absences.full().contains(copy.host());
   }
@@ -185,7 +193,10 @@ public final class Placer {
     }
   }
 
-  /** Also if it is drained or full: until the copy is replaced, each move may wait for it. */
+  /**
+   * The host of that replica, if it is up but has lost its data. It may be drained or full: until
+   * the replica is replaced, each move may wait for it.
+   */
   private Optional<NodeId> emptiedHost(GroupEntry group, int position) {
     Copy copy = group.layout().copies().get(position);
     return entries.host(copy.host()).map(HostEntry::name)
@@ -203,7 +214,7 @@ public final class Placer {
     return moves > 0 && !orders.containsKey(group.id().name());
   }
 
-  /** All at once: two copies would be less available than one. */
+  /** Adds all missing replicas at once, because two would be less available than one. */
   private void grow(GroupEntry group) {
     List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
     for (int i = hosts.size(); i < group.shape().roles().size(); i++) {
@@ -215,7 +226,9 @@ public final class Placer {
     }
   }
 
-  /** Moves a copy to its site or an emptier zone, or to a host with at least two copies less. */
+  /**
+   * Moves a replica to its site or an emptier zone, or to a host with at least two replicas less.
+   */
   private void improve(GroupEntry group) {
     List<NodeId> hosts = group.layout().hosts();
     List<NodeId> sick = hosts.stream().filter(absences.sick()::contains).toList();

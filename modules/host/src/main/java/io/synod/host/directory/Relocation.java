@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Makes the entry of a group with other hosts or another leader. A host keeps the copy that it has,
- * also one that is leaving, if the level allows that. Used once.
+ * Makes the entry of a group with other hosts or another leader. A host keeps the replica that it
+ * has, also one that is leaving, if the level allows that. Used once.
  */
 final class Relocation {
   private final Entries entries;
@@ -28,7 +28,7 @@ final class Relocation {
     this.hosts = order.hosts();
   }
 
-  /** Refuses with an IllegalArgumentException, before it draws a number. */
+  /** Refuses with an IllegalArgumentException, before it calls {@code newCopy}. */
   GroupEntry entry(Function<NodeId, Copy> newCopy) {
     Shape shape = shape();
     List<Optional<Copy>> kept =
@@ -43,7 +43,7 @@ final class Relocation {
             copy -> entries.has(Feature.GROUP_PLACEMENT) && group.mayReturn(copy)))
         .placed(order.placement().orElse(old.placement()),
             order.pins() || order.placement().isEmpty() && old.pinned());
-    // A plain move has a new copy, which tells its target from all earlier ones.
+    // A plain move has a new replica, which tells its target from all earlier ones.
     return isSame || shape.equals(group.shape()) && !old.all().containsAll(copies)
         ? group.with(entries.next(), layout)
         : group.revised(entries.next(), shape, layout,

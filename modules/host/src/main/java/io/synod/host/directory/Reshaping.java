@@ -15,14 +15,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Makes the entry of a group with another shape. As many copies as possible stay. A copy keeps its
- * role for life, so one that should have another is made again. Used once.
+ * Makes the entry of a group with another shape. As many replicas as possible stay. A replica keeps
+ * its role for life, so one that should have another is made again. Used once.
  */
 final class Reshaping {
   private final Entries entries;
   private final GroupEntry group;
   private final Order.Reshape order;
-  /** A group that waits for hosts goes on waiting, with the copies that it has. */
+  /** A group that waits for hosts goes on waiting, with the replicas that it has. */
   private final List<Role> roles;
 
   Reshaping(Entries entries, GroupEntry group, Order.Reshape order) {
@@ -34,7 +34,7 @@ final class Reshaping {
         ? all.subList(0, Math.min(all.size(), group.layout().copies().size())) : all;
   }
 
-  /** Refuses with an IllegalArgumentException, before it draws a number. */
+  /** Refuses with an IllegalArgumentException, before it calls {@code newCopy}. */
   GroupEntry entry(Function<NodeId, Copy> newCopy) {
     group.layout().all().forEach(copy -> entries.host(copy.host())
         .ifPresent(host -> HostChoice.requirePlugins(host, order.shape())));
@@ -47,7 +47,8 @@ final class Reshaping {
         best.keySet().stream().filter(i -> fits(best.get(i), i)).map(best::get).toList());
     boolean keepsAll = entries.has(Feature.GROUP_PLACEMENT);
     if (!keepsAll && group.layout().moving() && staying.size() == roles.size()) {
-      // The group may still make its former target. With a new member, this one can only follow.
+      // The group may still make its former target. With a new member, the new target can only come
+      // after that.
       staying.remove(staying.stream().filter(this::isUp).reduce((first, last) -> last).orElseThrow(
           () -> new IllegalArgumentException("no copy is up: start one of " + hosts)));
     }
@@ -57,7 +58,9 @@ final class Reshaping {
     return group.revised(entries.next(), order.shape(), layout, outdated(layout));
   }
 
-  /** A group that grows takes back what is leaving. One that shrinks gives up its worst copies. */
+  /**
+   * A group that grows takes back what is leaving. One that shrinks gives up its worst replicas.
+   */
   private List<Copy> candidates(HostChoice choice) {
     Layout old = group.layout();
     List<Copy> all = new ArrayList<>(old.copies());
@@ -74,7 +77,7 @@ final class Reshaping {
     return all;
   }
 
-  /** A site that the new shape needs keeps its only copy. */
+  /** A site that the new shape needs keeps its only replica. */
   private boolean isReplaceable(Copy copy) {
     List<String> sites = group.shape().sites();
     String site = sites.isEmpty() ? "" : sites.get(group.layout().copies().indexOf(copy));
@@ -82,7 +85,9 @@ final class Reshaping {
         || Collections.frequency(sites, site) > Collections.frequency(order.shape().sites(), site);
   }
 
-  /** Those whose hosts keep a copy, by position. A host that is down gets no new one. */
+  /**
+   * The replicas whose hosts stay in the group, by position. A host that is down gets no new one.
+   */
   private SortedMap<Integer, Copy> bestCopies() {
     SortedMap<Integer, Copy> best = new TreeMap<>();
     HostChoice zones = new HostChoice(entries, entries.loads(), order.live());
@@ -118,7 +123,10 @@ final class Reshaping {
         && entries.host(copy.host()).isPresent();
   }
 
-  /** The leader comes last. A copy whose turn had come may run with either shape, so it stays. */
+  /**
+   * The replicas that must restart, the leader last. A replica whose turn had come may run with
+   * either shape, so it stays in the list.
+   */
   private List<Revision.Outdated> outdated(Layout layout) {
     return group.layout().all().stream()
         .sorted(Comparator.comparing(layout.preferred()::equals))

@@ -19,13 +19,13 @@ import java.util.stream.Stream;
  * What stays the same while a group moves.
  *
  * @param variant the name that was asked for
- * @param roles of its copies, by position
+ * @param roles of its replicas, by position
  * @param passives acceptors that are no processes, as in {@code synod.members}
- * @param mastered whether the master decides its eras, as in Vertical Paxos
- * @param resolved empty for the master, and until the level has stored variants; each start
- *     then resolves the name beneath the keys of its host
- * @param sites of its copies, by position: each is at a host of that zone. Empty unless its quorums
- *     need sites
+ * @param mastered whether the placement service decides its eras, as in Vertical Paxos
+ * @param resolved empty for the placement service, and until the level has stored variants; each
+ *     start then resolves the name beneath the keys of its host
+ * @param sites of its replicas, by position: each is at a host of that zone. Empty unless its
+ *     quorums need sites
  */
 public record Shape(String variant, List<Role> roles, List<String> passives, boolean mastered,
     Optional<ResolvedVariant> resolved, List<String> sites) {
@@ -46,18 +46,18 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
     this(variant, roles, passives, mastered, Optional.empty(), List.of());
   }
 
-  /** The same with only its first copies. */
+  /** This shape with only its first {@code copies} replicas. */
   public Shape first(int copies) {
     return new Shape(variant, roles.subList(0, copies), passives, mastered, resolved,
         sites.stream().limit(copies).toList());
   }
 
-  /** Whether all its copies are alike, so that each can come or go by itself. */
+  /** Whether all its replicas are alike, so that each can come or go by itself. */
   public boolean isUniform() {
     return sites.isEmpty() && roles.stream().distinct().count() == 1;
   }
 
-  /** The same with so many copies. Refuses unless it {@link #isUniform}. */
+  /** This shape with {@code copies} replicas. Refuses unless it {@link #isUniform}. */
   public Shape resized(int copies) {
     if (!isUniform()) {
       throw new IllegalArgumentException("the replicas of " + label() + " have different roles or"
@@ -76,12 +76,12 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
     return new Shape(variant, roles, passives, mastered, resolved, zones);
   }
 
-  /** Whether the copy at that position may be at a host of that zone. */
+  /** Whether the replica at that position may be at a host of that zone. */
   boolean allows(int position, String zone) {
     return sites.isEmpty() || sites.get(position).equals(zone);
   }
 
-  /** Whether a copy or a passive acceptor has a site. */
+  /** Whether a replica or a passive acceptor has a site. */
   public boolean hasSites() {
     return !sites.isEmpty()
         || passives.stream().anyMatch(seat -> Seat.parse(seat).site().isPresent());
@@ -103,7 +103,7 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
         .equals(other.resolved.map(ResolvedVariant::ofReplicas));
   }
 
-  /** These copies in the roles of their positions, and the passive acceptors. */
+  /** These replicas in the roles of their positions, and the passive acceptors. */
   public List<Seat> seats(List<Copy> copies) {
     return Stream.concat(processes(copies).stream(), passives.stream().map(Seat::parse)).toList();
   }
@@ -114,7 +114,7 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
         .toList();
   }
 
-  /** The same as the members of a first era. */
+  /** The {@link #seats} as the members of a first era. */
   public List<Member> members(List<Copy> copies) {
     return seats(copies).stream()
         .map(seat -> new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))

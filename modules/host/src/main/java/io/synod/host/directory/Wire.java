@@ -28,10 +28,10 @@ import java.util.TreeMap;
 /**
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
- * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
- * Format 5 adds the records of unloaded replicas, and format 6 the sites of copies, the placement
- * by applications, and the sizes of unloaded states.
- * A value is written in the lowest format that has room for it.
+ * changes. Format 4 adds groups that begin with fewer replicas than their shape has, and unpinning.
+ * Format 5 adds the records of unloaded replicas, and format 6 the sites of replicas, the placement
+ * by applications, and the sizes of unloaded states. A value is written in the lowest format that
+ * has room for it.
  */
 public final class Wire {
   static final int FLOORS = 2;
@@ -149,7 +149,10 @@ public final class Wire {
         from -> from.readBoolean() ? Optional.of(reader.read(from)) : Optional.empty());
   }
 
-  /** Its number in this stream, and only the first time its content: many groups have the same. */
+  /**
+   * Writes the variant's number in this stream, and its content only the first time: many groups
+   * have the same.
+   */
   static void variant(ResolvedVariant variant, DataOutputStream stream) throws IOException {
     Out out = (Out) stream;
     boolean first = out.variants.putIfAbsent(variant, out.variants.size()) == null;

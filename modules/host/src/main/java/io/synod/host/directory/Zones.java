@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * Chooses the sites for a group whose quorums need some. Immutable.
  *
- * @param ofHosts the hosts that can take a copy, if their zones are valid as sites
+ * @param ofHosts the hosts that can take a replica, if their zones are valid as sites
  */
 public record Zones(SortedMap<NodeId, String> ofHosts) {
   public static final Zones NONE = new Zones(Collections.emptySortedMap());
@@ -28,8 +28,9 @@ public record Zones(SortedMap<NodeId, String> ofHosts) {
   }
 
   /**
-   * The ways to spread so many copies evenly, beginning with those hosts. Each favours other zones,
-   * and the name of the group says which comes first. None if there are too few hosts.
+   * The ways to spread so many replicas evenly, beginning with the hosts in {@code first}. Each
+   * favours other zones, and the name of the group says which comes first. None if there are too
+   * few hosts.
    */
   public List<List<String>> choices(int copies, List<NodeId> first, String group) {
     List<String> all = ofHosts.values().stream().distinct().sorted().toList();

@@ -10,7 +10,7 @@ import java.time.Duration;
  * their reports, and so needs no message for this. Loop thread only.
  *
  * <p>A leader that has kept up for twice as long as its lagging predecessors had led is past that
- * work. If it hangs then, it is replaced as soon as the first one was.
+ * work. If it hangs then, it is replaced after the usual time.
  */
 final class LagPatience {
   private static final long USUAL_NANOS = MachineReports.LAG_NANOS;
@@ -46,7 +46,10 @@ final class LagPatience {
     }
   }
 
-  /** A leader has lagged at the end of a term of that length, and its successor has not. */
+  /**
+   * Called when a leader has lagged at the end of a term of {@code ledNanos}, and its successor has
+   * not.
+   */
   void handedOver(long ledNanos) {
     initialNanos = Math.max(initialNanos, 2 * Math.min(nanos, ledNanos));
     settlingNanos = Math.max(settlingNanos, 2 * ledNanos);

@@ -17,7 +17,7 @@ import java.util.List;
  *     after these, and equally
  */
 public record LeaderPreference(List<List<NodeId>> ranks) {
-  /** The order. */
+  /** The preferred leaders, the best one first. */
   public static final Setting<String> PREFER = new Setting<>(
       "synod.election.prefer", String.class, "",
       "the members or sites that should lead, the best one first; the same on all nodes",
@@ -34,7 +34,7 @@ public record LeaderPreference(List<List<NodeId>> ranks) {
     ranks = ranks.stream().map(List::copyOf).toList();
   }
 
-  /** Its settings, which belong to no plugin. */
+  /** The settings of the preference, which belong to no plugin. */
   public static List<Setting<?>> all() {
     return List.of(PREFER, AFTER);
   }
@@ -44,7 +44,7 @@ public record LeaderPreference(List<List<NodeId>> ranks) {
     return parse(settings.get(PREFER));
   }
 
-  /** Those of them that stand for no member of that configuration that may lead. */
+  /** The preferred names that stand for none of the {@code members} that may lead. */
   public static List<String> skipped(Settings settings, Configuration members) {
     return names(settings).stream()
         .filter(name -> named(name, members).stream().noneMatch(members::mayLead)).toList();
@@ -56,7 +56,7 @@ public record LeaderPreference(List<List<NodeId>> ranks) {
         names(settings).stream().map(name -> named(name, members)).toList());
   }
 
-  /** One rank for each of these. */
+  /** A preference with one rank for each node of {@code order}. */
   static LeaderPreference of(List<NodeId> order) {
     return new LeaderPreference(order.stream().map(List::of).toList());
   }

@@ -143,7 +143,10 @@ public final class MemberDisks {
     return id.equals(context.self()) ? state : notices.disk(id);
   }
 
-  /** The same, with how long it has lasted, and with what the hosts know. */
+  /**
+   * The state of a member's disk for {@link MemberFacts}, which also counts how long it has been
+   * slow, and what the hosts know.
+   */
   public MemberFacts.Disk factOf(NodeId id) {
     MemberFacts.Disk machine = ofHost.apply(id);
     if (machine == MemberFacts.Disk.HANGING
@@ -159,7 +162,7 @@ public final class MemberDisks {
     };
   }
 
-  /** Also if it has said so long ago: a replica in a host repeats no notice while it sleeps. */
+  /** Whether the last notice, however old, said "full": a quiescent replica repeats no notice. */
   private boolean wasLastFull(NodeId id) {
     return id.equals(context.self()) ? isFull() : notices.wasLastFull(id);
   }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Replicas with sites tell each other the round trips that they measure, so that each knows the
- * distances between all sites. Nothing but reports depends on them. Loop thread only.
+ * distances between all sites. Only the status uses them. Loop thread only.
  */
 public final class PeerRoundTrips {
   private static final String CHANNEL = "synod.round-trips";
