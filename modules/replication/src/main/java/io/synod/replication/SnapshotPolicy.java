@@ -24,14 +24,15 @@ import java.util.function.LongPredicate;
 /**
  * Takes a snapshot when there is a {@link SnapshotReason}. First it persists a checkpoint of all
  * that is not in the snapshot. Once the snapshot is complete, all records before the checkpoint may
- * be deleted. After a failure the log is kept, and the next attempts follow after growing pauses.
+ * be deleted. After a failure the log is kept, and the next attempts follow with a growing
+ * back-off.
  */
 public final class SnapshotPolicy {
   /** A snapshot that stops the state machine for no longer is not worth a line in the log. */
   public static final long UNNOTICED_MILLIS = 20;
 
   private static final long FIRST_PAUSE_SECONDS = 5;
-  /** Pauses are this much shorter while peers cannot catch up, as writes may wait for them. */
+  /** Divides the back-off while peers cannot catch up, because writes may wait for them. */
   private static final int HURRY = 5;
   private static final long MAX_PAUSE_SECONDS = 600;
   /** Looking at the free space costs nothing, and writes may wait for the snapshot. */
@@ -55,7 +56,7 @@ public final class SnapshotPolicy {
   private final Snapshots snapshots;
   private final SnapshotSource snapshotSource;
   private final long everyBytes;
-  /** Made once, because each turn uses them. */
+  /** The two method references are made once, because each turn uses them. */
   private final LongPredicate isOwnTurn;
   private final Consumer<SnapshotReason> begin = this::begin;
   private Log every;
@@ -138,7 +139,7 @@ public final class SnapshotPolicy {
     bytes += size;
   }
 
-  /** The state machine has needed that time for a value of the log. */
+  /** The state machine has needed {@code nanos} for a value of the log. */
   public void spent(long nanos) {
     Invariant.atLeast(nanos, 0, "the time of the state machine");
     replayNanos += nanos;
@@ -236,7 +237,10 @@ public final class SnapshotPolicy {
     return Math.max(floor, stateBytes / LEAST_GAIN_PART);
   }
 
-  /** The same while the disk has space. */
+  /**
+   * The bytes that a snapshot must free while the disk has space. It is more than
+   * {@link #leastGain(long)} for a large state.
+   */
   public static long usualGain(long stateBytes) {
     return stateBytes / PART;
   }
@@ -335,7 +339,7 @@ public final class SnapshotPolicy {
       });
     }
 
-    /** Then takes a snapshot, if one of that size fits. */
+    /** Measures the state, and then takes a snapshot if one of that size fits. */
     void measure() {
       begin(false, view -> {
         ContentSize size = new ContentSize(view);
@@ -435,8 +439,8 @@ public final class SnapshotPolicy {
   }
 
   /**
-   * The same for one that ends before the last decision. The journal must keep what follows it, so
-   * only the next snapshot frees anything.
+   * A snapshot of a peer is installed, but ends before the last decision. The journal must keep
+   * what follows it, so only the next snapshot frees anything.
    */
   public void installedBehind() {
     hasLeftovers = true;

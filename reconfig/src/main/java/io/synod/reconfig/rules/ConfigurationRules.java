@@ -26,17 +26,17 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
   /** The checks run on the loop, and their time grows with the square of the acceptors. */
   private static final int MAX_ADDED = 64;
 
-  /** For the first configuration of a cluster. */
+  /** Judges the first configuration of a cluster. */
   public Verdict judge(Configuration first) {
     return judge(Optional.empty(), first, id -> true);
   }
 
-  /** For a change, assuming that all members answer. */
+  /** Judges a change, assuming that all members answer. */
   public Verdict judge(Configuration before, Configuration wanted) {
     return judge(before, wanted, id -> true);
   }
 
-  /** For a change while only those members answer. */
+  /** Judges a change while only the members that match {@code answers} answer. */
   public Verdict judge(Configuration before, Configuration wanted, Predicate<NodeId> answers) {
     return judge(Optional.of(before), Suspension.carriedOver(before, wanted), answers);
   }
@@ -59,7 +59,8 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     before.map(last -> stepError(last, wanted)).orElseGet(() -> firstLeaderError(wanted))
         .ifPresent(refusals::add);
     for (Contradiction rule : Contradiction.values()) {
-      // A restart with another file can cause one. The cluster must still replace failed members.
+      // A restart with another file can cause a contradiction. The cluster must still replace
+      // failed members.
       rule.in(wanted, this).ifPresent(text ->
           (before.flatMap(last -> rule.in(last, this)).isEmpty() ? refusals : inherited).add(text));
     }
@@ -113,15 +114,15 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
   }
 
   /**
-   * Only {@link Verdict#obstacle}, for a change that waits. A decided era that cannot become active
-   * would also hold up the change that repairs it.
+   * Computes only {@link Verdict#obstacle}, for a change that waits. A decided era that cannot
+   * become active would also hold up the change that repairs it.
    */
   public Optional<String> obstacle(
       Configuration before, Configuration wanted, Predicate<NodeId> answers) {
     return obstacle(wanted, answers).or(() -> obstacleToLeave(before, answers));
   }
 
-  /** The same, whichever configuration it follows. */
+  /** Why {@code wanted} could not become active now, whichever configuration it follows. */
   public Optional<String> obstacle(Configuration wanted, Predicate<NodeId> answers) {
     QuorumSystem system = quorums.apply(wanted);
     Set<NodeId> silent = new TreeSet<>(wanted.ids());
@@ -144,8 +145,9 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
   }
 
   /**
-   * Why no era can follow that one now. An era of a master begins with phase 1, so even a leader in
-   * office needs a read quorum for it. Auxiliaries report only on request, and count as answering.
+   * Why no era can follow {@code last} now. An era of a master begins with phase 1, so even a
+   * leader in office needs a read quorum for it. Auxiliaries report only on request, and count as
+   * answering.
    */
   public Optional<String> obstacleToLeave(Configuration last, Predicate<NodeId> answers) {
     if (!node.hasMaster(last)) {
@@ -201,7 +203,10 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
         : Contradiction.DISKLESS_WITH_DURABLE_STORAGE.in(configuration, this);
   }
 
-  /** The same before and after members are suspended, so that they get their votes back. */
+  /**
+   * How the configuration fails over. Suspensions do not change the answer, so that suspended
+   * members get their votes back.
+   */
   public Failover failover(Configuration configuration) {
     return QuorumTraits.ifTheyFit(quorums, Suspension.lifted(configuration), system -> {
       if (!configuration.auxiliaries().isEmpty() || system.expectsAuxiliaries()) {

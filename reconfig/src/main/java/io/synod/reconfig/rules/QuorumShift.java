@@ -30,12 +30,15 @@ public final class QuorumShift {
         .filter(id -> before.isAuxiliary(id) == after.isAuxiliary(id)).toList();
   }
 
-  /** Empty also if other quorums are what the change asks for, or if the quorums are unusable. */
+  /**
+   * A warning with an example of the shift. Empty if there is none, if the change asks for other
+   * quorums, or if the quorums are unusable.
+   */
   public static Optional<String> warning(
       Function<Configuration, QuorumSystem> quorums, Configuration from, Configuration to) {
     Configuration before = Suspension.lifted(from);
     Configuration after = Suspension.lifted(Suspension.carriedOver(from, to));
-    // The quorums sites have their places from the operator, not from the names.
+    // With the quorums 'sites', the operator places the members, and their names do not matter.
     if (before.acceptors().equals(after.acceptors()) || Quorums.name(after.quorum()).equals("sites")
         || !Quorums.name(before.quorum()).equals(Quorums.name(after.quorum()))) {
       return Optional.empty();

@@ -41,7 +41,7 @@ public final class SiteTolerance {
     sites.computeIfAbsent(site, any -> new TreeSet<>()).add(member.id());
   }
 
-  /** Whether its acceptors have sites. */
+  /** Whether the acceptors of {@code configuration} have sites. */
   public static boolean hasSites(Configuration configuration) {
     return configuration.members().stream().anyMatch(m -> m.role().votes() && m.site().isPresent());
   }
@@ -51,12 +51,14 @@ public final class SiteTolerance {
     return Collections.unmodifiableSortedMap(sites);
   }
 
-  /** While all members work, under the leader that is in the worst place. */
+  /** What the loss of each site means while all members work, with the worst-placed leader. */
   public SortedMap<String, SiteLoss> losses() {
     return losses(Collections.emptySet(), Optional.empty());
   }
 
-  /** If those have failed already, and that leader is in office. */
+  /**
+   * What the loss of each site means if {@code failed} are down, and {@code leader} is in office.
+   */
   public SortedMap<String, SiteLoss> losses(Set<NodeId> failed, Optional<NodeId> leader) {
     SortedMap<String, SiteLoss> losses = new TreeMap<>();
     sites.forEach((site, there) -> losses.put(site, loss(there, failed, leader)));
@@ -78,7 +80,9 @@ public final class SiteTolerance {
         ? SiteLoss.LOSES_COMMANDS : SiteLoss.STOPS;
   }
 
-  /** How many sites the service cannot lose, if those have failed and that member leads. */
+  /**
+   * How many sites the service cannot lose, if {@code failed} are down and {@code leader} leads.
+   */
   public long fatalSites(Set<NodeId> failed, Optional<NodeId> leader) {
     return losses(failed, leader).values().stream()
         .filter(loss -> loss.compareTo(SiteLoss.STOPS) >= 0).count();

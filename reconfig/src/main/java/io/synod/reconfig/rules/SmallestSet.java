@@ -77,7 +77,10 @@ public final class SmallestSet {
     return isQuorum.test(view) == ofChosen;
   }
 
-  /** Whether so many more members, from that group on, suffice. They stay chosen if they do. */
+  /**
+   * Whether {@code more} further members, from {@code group} on, suffice. They stay chosen if they
+   * do.
+   */
   private boolean choose(int group, int more) {
     int from = group == 0 ? 0 : ends[group - 1];
     if (more == 0) {
@@ -108,7 +111,10 @@ public final class SmallestSet {
     return found;
   }
 
-  /** Quorums ask it for each acceptor, in hundreds of thousands of sets. */
+  /**
+   * The set under test, without a copy: quorums ask it for each acceptor, in hundreds of thousands
+   * of sets.
+   */
   private final class View extends AbstractSet<NodeId> {
     @Override
     public boolean contains(Object id) {

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 public final class Tolerance {
   /** Among more members, a search tries only {@link #SAMPLES} orders in which they fail. */
   private static final int EXHAUSTIVE = IntersectionCheck.LARGEST;
-  /** The same where each set of failures needs the check of another configuration. */
+  /**
+   * The limit of an exhaustive search if each set of failures needs the check of another
+   * configuration.
+   */
   private static final int EXHAUSTIVE_WITH_FAILOVER = 9;
   private static final int SAMPLES = 8;
 
@@ -60,7 +63,7 @@ public final class Tolerance {
   }
 
   /**
-   * Whether the service continues without these under any leader, if need be after a
+   * Whether the service continues without {@code failed} under any leader, if need be after a
    * {@link Failover}.
    */
   public boolean survives(Set<NodeId> failed) {
@@ -74,15 +77,18 @@ public final class Tolerance {
         || suspends && QuorumTraits.fitWithout(rules.quorums(), configuration, failed);
   }
 
-  /** Whether a new leader could be elected in this configuration, and decide, without these. */
+  /**
+   * Whether a new leader could be elected in this configuration, and decide, without
+   * {@code failed}.
+   */
   public boolean decidesWithout(Set<NodeId> failed) {
     Set<NodeId> left = without(system.acceptors(), failed);
     return hasLeader(failed) && QuorumSystem.hasBothQuorums(system, left);
   }
 
   /**
-   * Whether that leader, which has finished phase 1, goes on without these, although no new leader
-   * could: the others are a write quorum, but no read quorum.
+   * Whether {@code leader}, which has finished phase 1, goes on without {@code failed}, although no
+   * new leader could: the others are a write quorum, but no read quorum.
    */
   public boolean dependsOn(NodeId leader, Set<NodeId> failed) {
     Set<NodeId> left = without(system.acceptors(), failed);
@@ -90,7 +96,7 @@ public final class Tolerance {
         && hasLeader(failed) && rules.node().readsOnce(configuration);
   }
 
-  /** The same while only those acceptors answer. */
+  /** Whether only {@code leader} can go on with the acceptors that match {@code answers}. */
   public boolean dependsOn(NodeId leader, Predicate<NodeId> answers) {
     Set<NodeId> silent = new TreeSet<>(system.acceptors());
     silent.removeIf(answers);
@@ -115,7 +121,7 @@ public final class Tolerance {
     return smallestLoss(Collections.emptySet());
   }
 
-  /** The same if those have failed already; empty if that has stopped the service. */
+  /** A smallest further loss that stops the service; empty if {@code failed} has stopped it. */
   public List<NodeId> smallestLoss(Set<NodeId> failed) {
     List<NodeId> alive = new ArrayList<>(members());
     alive.removeAll(failed);
@@ -142,7 +148,9 @@ public final class Tolerance {
     return alive.size() > (failover == Failover.NONE ? EXHAUSTIVE : EXHAUSTIVE_WITH_FAILOVER);
   }
 
-  /** Adds so many of the candidates to {@code lost} if some choice of them stops the service. */
+  /**
+   * Adds {@code more} of the candidates to {@code lost} if some choice of them stops the service.
+   */
   private boolean addFatal(Set<NodeId> lost, List<NodeId> candidates, int more) {
     if (more == 0) {
       return !survives(lost);
@@ -194,8 +202,8 @@ public final class Tolerance {
   }
 
   /**
-   * The same while the state machines of some replicas are {@code behind}. The loss of the others
-   * then stops the service. If all are, the cluster is only slow.
+   * What may still fail while the state machines of some replicas are {@code behind}. The loss of
+   * the other replicas then stops the service. If all are behind, the cluster is only slow.
    *
    * @param leader the one that is in office, if there is one
    */

@@ -44,7 +44,9 @@ record GroupImport(HostProcess host, GroupSpec spec, Callable<? extends StateMac
     return host.known().entry(spec.name());
   }
 
-  /** Later, that copy may have gone, and the data is at the others. */
+  /**
+   * Whether the group's first replica is still here. Once it has gone, the others have the data.
+   */
   private boolean isFirstHostOf(GroupEntry group) {
     Copy first = group.founders().get(0);
     return first.host().equals(host.config().node()) && group.layout().all().contains(first);

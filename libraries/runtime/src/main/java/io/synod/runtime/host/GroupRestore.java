@@ -58,7 +58,7 @@ final class GroupRestore {
     this.stream = stream;
   }
 
-  /** On a thread of its own, because the stream of the caller may be slow. */
+  /** Restores on a thread of its own, because the stream of the caller may be slow. */
   CompletionStage<GroupId> start(Function<StoredHeader, Administration.NewGroup> spec) {
     return start(spec, () -> false);
   }
@@ -119,7 +119,7 @@ final class GroupRestore {
         wanted.copies() > 0 ? (any, resolved) -> full : growingTo(full), token, true);
   }
 
-  /** As the saved group was, as far as the request and these hosts allow it. */
+  /** Places the group like the saved one, as far as the request and the present hosts allow. */
   private GroupSpec placed(GroupSpec spec, Restoration wanted, Shape shape) {
     GroupPlacement kind = wanted.wish().placement();
     List<NodeId> hosts = hostsFor(wanted, host.known());
@@ -137,7 +137,7 @@ final class GroupRestore {
     return able.containsAll(wanted.wish().hosts()) ? wanted.wish().hosts() : List.of();
   }
 
-  /** On fewer hosts the group begins with fewer copies, if its quorums allow that. */
+  /** On fewer hosts the group begins with fewer replicas, if its quorums allow that. */
   private Administration.Shapes growingTo(Shape full) {
     List<Supplier<Shape>> sizes = IntStream.range(1, full.roles().size())
         .mapToObj(copies -> GroupShapes.outcome(() ->
@@ -150,7 +150,9 @@ final class GroupRestore {
     return group.restored() && group.token() >> Integer.SIZE == backup;
   }
 
-  /** Whether its keys need no file and no variable, which a backup must not choose. */
+  /**
+   * Whether the keys of {@code shape} need no file and no variable, which a backup must not choose.
+   */
   private static boolean standsAlone(Shape shape) {
     return shape.resolved().map(ResolvedVariant::keys)
         .filter(keys -> keys.values().stream().noneMatch(value -> value.contains("${"))
@@ -249,7 +251,7 @@ final class GroupRestore {
         .join();
   }
 
-  /** A refusal has changed nothing. Its reason may be a host that is silent for a moment. */
+  /** Repeats a refused creation: it has changed nothing, and a host may just have been silent. */
   private CompletableFuture<GroupId> create(
       Administration.NewGroup group, BooleanSupplier again, int repetitions) {
     return host.<GroupId>ask(request -> host.core().administration().create(group, request))
@@ -271,7 +273,7 @@ final class GroupRestore {
     }
   }
 
-  /** The group has never served, so nothing is lost. */
+  /** Deletes a group whose restore has failed. It has never served, so nothing is lost. */
   private RuntimeException deleted(GroupId group, Throwable cause) {
     String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     try {

@@ -157,7 +157,7 @@ final class HostHandle implements ServerHost, PortOwner {
     return forCaller(host.ask(request -> host.core().administration().define(order, request)));
   }
 
-  /** The first group of a variant reads files. */
+  /** Makes the shapes in the background, because the first group of a variant reads files. */
   private CompletionStage<Administration.NewGroup> prepared(GroupSpec group) {
     Objects.requireNonNull(group, "group");
     ReplicaParts parts = host.parts();
@@ -166,13 +166,14 @@ final class HostHandle implements ServerHost, PortOwner {
             shapes -> new Administration.NewGroup(group, shapes, parts.random().nextLong(), false));
   }
 
-  /** The quorums of a group that was refused may only lack sites. */
+  /** Tries a refused group again with zones, because its quorums may only lack sites. */
   private CompletionStage<Administration.Shapes> inZones(GroupSpec group) {
     return host.<Zones>ask(request -> host.core().administration().zones(group, request))
         .thenApplyAsync(zones -> {
           Supplier<Administration.Shapes> shapes =
               GroupShapes.outcome(() -> host.parts().shapes().ofNew(group, zones));
-          // A group that exists needs no file any more. Only the master can say that it does not.
+          // A group that exists needs no file any more. So the refusal waits until the placement
+          // service has said that the group is new.
           return (hosts, resolved) -> shapes.get().of(hosts, resolved);
         }, host.parts().background());
   }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * state machine, and that waits for a bean, which the container gives out only after the start.
  * Containers have no call that says so, hence the stack traces.
  *
- * @param containers the packages of those that the starting thread is in
+ * @param containers the packages of the containers that the starting thread is in
  */
 record BeanCreation(List<String> containers) {
   private static final List<String> KNOWN =
@@ -23,7 +23,7 @@ record BeanCreation(List<String> containers) {
         .filter(known -> callers.stream().anyMatch(name -> name.startsWith(known))).toList());
   }
 
-  /** Whether that thread waits for the container, or perhaps for another thread that does. */
+  /** Whether {@code machine} waits for the container, or perhaps for another thread that does. */
   boolean blocks(Thread machine) {
     if (containers.isEmpty() || !waits(machine)) {
       return false;

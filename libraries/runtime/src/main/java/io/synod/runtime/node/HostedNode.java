@@ -81,7 +81,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private final Executor outlet;
   private final CompletableFuture<Started> started = new CompletableFuture<>();
   private final CompletableFuture<Void> served = new CompletableFuture<>();
-  /** These are null until the node is created. */
+  /** The turn, handle, node, shutdown and share are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private volatile NodeHandle handle;
   private volatile boolean awaitsApplication;
@@ -163,7 +163,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.parts = parts;
     Clock clock = new SystemClock();
     LoopTimers timers = new LoopTimers(clock);
-    // Groups that recover wait for the master, so it must not queue behind them.
+    // Groups that recover wait for the placement service, so it must not queue behind them.
     EventLoop loop = plan.group().isMaster() ? new EventLoop(toString(), timers, 0)
         : new EventLoop(toString(), timers, parts.pool());
     this.outlet = plan.group().isMaster() ? Runnable::run : parts.pool().outlet();
@@ -176,7 +176,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         plan.group().isMaster() ? timers : parts.pool().rounds(loop, timers));
   }
 
-  /** How {@code synod.replication.skip} names this life of the group. */
+  /** How {@code synod.replication.skip} names this generation of the group. */
   public static String skipName(GroupEntry group) {
     return SkippedCommand.group(group.id().name(), group.token());
   }
@@ -203,7 +203,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     return started;
   }
 
-  /** Completed when it takes no more requests, because it or its state machine has ended. */
+  /**
+   * Completed when the replica takes no more requests, because it or its state machine has ended.
+   */
   public CompletionStage<Void> served() {
     return served;
   }
@@ -479,7 +481,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     }
   }
 
-  /** The elections of thousands of groups are details. */
+  /** Logs information only at debug level: the elections of thousands of groups are details. */
   private final class Log implements EventLog {
     @Override
     public void info(String line) {

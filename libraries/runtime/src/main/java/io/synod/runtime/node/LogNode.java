@@ -268,7 +268,7 @@ final class LogNode implements NodeKind<Node> {
     return turn(core);
   }
 
-  /** With a handler that stands in front of the core. */
+  /** A turn whose messages go through {@code handler}, which stands in front of the core. */
   EventLoop.Turn turn(MessageHandler handler) {
     QueueSpace space = environment.commons().budget().requests();
     return new NodeTurn(core, handler, output().effects(), clients, notifier, threads.completions(),
@@ -425,7 +425,7 @@ final class LogNode implements NodeKind<Node> {
     passives.close();
   }
 
-  /** After the last slice. The node goes on. */
+  /** Closes the state machine after its last slice. The node goes on. */
   void closeMachine() {
     environment.snapshots()
         .closeMachine(last -> lastCall = CompletableFuture.runAsync(last, threads.machine()));

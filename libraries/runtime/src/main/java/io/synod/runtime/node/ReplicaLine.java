@@ -22,14 +22,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Gives a {@link LazyReplica} the {@link Node} and the stages of an application. Thread-safe. */
+/**
+ * Stands between an application and a replica that its host may unload. It gives the
+ * {@link LazyReplica} a {@link Node}, and the stages that the application waits for. Thread-safe.
+ */
 public final class ReplicaLine {
   private final LazyReplica<NodeHandle> replica;
   private final Host host;
   private final Node handle;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  /** What the lines of a host share. */
+  /** What the proxies of a host share. */
   public record Host(CallbackExecutor callbacks, ClusterAccess client, NodeResources resources,
       LazyReplica.Shared shared, long timeoutNanos) {
     /** {@code room} has the bytes that are left for calls that wait. */
@@ -41,24 +44,24 @@ public final class ReplicaLine {
     }
   }
 
-  /** {@code load} asks the host, and does not block. */
+  /** {@code load} asks the host to load the replica, and must not block. */
   public ReplicaLine(GroupId group, NodeId id, Runnable load, Host host) {
     this.replica = new LazyReplica<>(id, load, host.shared);
     this.host = host;
     this.handle = new ReplicaHandle(this, host.client.group(group.name()), host.resources);
   }
 
-  /** For the application. */
+  /** The node for the application. It stays valid while the replica is unloaded. */
   public Node handle() {
     return handle;
   }
 
-  /** Also while it is being loaded again. */
+  /** Whether the replica is unloaded, or still being loaded again. */
   public boolean isUnloaded() {
     return replica.isUnloaded();
   }
 
-  /** Whether that is the handle of a replica which a question would have to load. */
+  /** Whether {@code node} is the handle of a replica that a call would have to load first. */
   public static boolean isUnloaded(Node node) {
     return node instanceof ReplicaHandle handle && handle.line().isUnloaded();
   }
@@ -67,7 +70,7 @@ public final class ReplicaLine {
     return replica.wasUsedAfter(nanos);
   }
 
-  /** The same receiver, whose messages count as use. */
+  /** Wraps {@code clients}, so that their messages count as use of the replica. */
   ClientReceiver watching(ClientReceiver clients) {
     return new ClientReceiver() {
       @Override
@@ -88,7 +91,7 @@ public final class ReplicaLine {
     };
   }
 
-  /** On the loop of that node. */
+  /** Passes calls to {@code started} from now on. Called on the loop of that node. */
   void loaded(NodeHandle started) {
     replica.loaded(started);
     started.stopped().whenComplete((done, failure) -> {

@@ -35,7 +35,10 @@ public final class Starting<N> {
     return node;
   }
 
-  /** The same, but returns as soon as that would be a deadlock with the creation of a bean. */
+  /**
+   * Like {@link #awaitReplay}, but returns early if waiting would deadlock with the creation of a
+   * bean.
+   */
   public N awaitReplayIfPossible() throws StorageException, TransportException {
     BeanCreation creation = BeanCreation.ofThisThread();
     for (int blocked = 0; blocked < LOOKS; blocked = creation.blocks(machine) ? blocked + 1 : 0) {

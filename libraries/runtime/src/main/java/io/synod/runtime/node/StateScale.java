@@ -38,7 +38,7 @@ final class StateScale {
         .isPresent();
   }
 
-  /** Does nothing if the size is known, or a snapshot is about to show it. */
+  /** Measures the state, unless its size is known or a snapshot is about to show it. */
   void weigh(Runnable then) {
     if (weighedAt.equals(decided()) || hasCurrentSnapshot() || core.isTakingSnapshot()) {
       then.run();

@@ -38,7 +38,9 @@ public final class FunctionCall<T> extends Call {
     return this;
   }
 
-  /** Without a result at that time, the call fails with a {@link MachineBusyException}. */
+  /**
+   * Without a result at {@code deadlineNanos}, the call fails with a {@link MachineBusyException}.
+   */
   public FunctionCall<T> until(long deadlineNanos) {
     deadline = OptionalLong.of(deadlineNanos);
     return this;

@@ -212,7 +212,7 @@ public final class MachineCalls {
     }
   }
 
-  /** The log is decided up to there, also if its values have not been added yet. */
+  /** The log is decided up to {@code upTo}, also if its values have not been added yet. */
   public void decided(InstanceId upTo) {
     if (age.decided().before(upTo)) {
       age.decided(upTo, clock.nanos());

@@ -27,7 +27,10 @@ import java.util.function.Supplier;
 public final class MachineReports {
   /** A state machine lags if it is so far behind. Overload alone causes less: see Throttle. */
   public static final long LAG_NANOS = Duration.ofSeconds(2).toNanos();
-  /** Peers say so much earlier. So a leader that is as slow as they are knows that, and stays. */
+  /**
+   * A replica reports its lag from this value on, well before {@link #LAG_NANOS}. So a leader knows
+   * when its peers are as slow as it is, and stays.
+   */
   public static final long NOTABLE_NANOS = LAG_NANOS / 4;
   /** A snapshot that goes on is announced within this time. */
   public static final long LOOK_NANOS = Durations.REPORT;
@@ -67,7 +70,7 @@ public final class MachineReports {
     endOfTurn();
   }
 
-  /** With an exact timer, because the rounds of a group are too far apart. */
+  /** Schedules the next report with an exact timer: the rounds of a group are too far apart. */
   public void endOfTurn() {
     if (!isLooking && (takesSnapshot || !calls.isIdle() || !told.isEmpty())) {
       isLooking = true;
@@ -141,8 +144,9 @@ public final class MachineReports {
   }
 
   /**
-   * The same for a request that was made so long ago. Silence proves nothing then: a replica that
-   * has just got a long log does not know yet that it lags.
+   * The state of the machine of {@code replica}, for a request that was made {@code nanosAgo}.
+   * Silence proves nothing then: a replica that has just got a long log does not know yet that it
+   * lags.
    *
    * @param decidedAgo how far the log was decided some nanoseconds ago
    */
@@ -198,7 +202,10 @@ public final class MachineReports {
         ? calls.lagNanos() >= LAG_NANOS : says(replica, MachineReport::lags);
   }
 
-  /** The same with the threshold of the reports, so that all replicas get the same answer. */
+  /**
+   * Whether {@code replica} lags by {@link #NOTABLE_NANOS}, the threshold of the reports. So all
+   * replicas get the same answer.
+   */
   public boolean lagsNotably(NodeId replica) {
     return replica.equals(context.self()) ? lagNanos() >= NOTABLE_NANOS : lags(replica);
   }

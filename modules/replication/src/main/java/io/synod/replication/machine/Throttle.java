@@ -29,7 +29,7 @@ public final class Throttle {
   private static final long LEAST_BYTES = 1 << 20;
   /** A command needs this multiple of its expected time, or it is not begun. */
   private static final int RESERVE = 3;
-  /** And this time for its decision. */
+  /** The time that a command needs for its decision, on top of the {@link #RESERVE}. */
   private static final long DECISION_NANOS = Duration.ofMillis(500).toNanos();
 
   private final NodeContext context;
@@ -42,7 +42,7 @@ public final class Throttle {
   /** What has entered the log, and is neither answered nor dropped. */
   private long commands;
   private long bytes;
-  /** When the state machine will have been idle for as long as it has worked for such a member. */
+  /** When the state machine will have made the pause that {@link #oweRest} asks for. */
   private long restsUntil;
   private OptionalLong closesAt = OptionalLong.empty();
   private Review last = new Review(0, 0, 0, 0, 0, Load.LIGHT);
@@ -51,7 +51,7 @@ public final class Throttle {
    * What holds for the commands of one turn.
    *
    * @param commands how many may be in the log
-   * @param bytes the same for their size
+   * @param bytes their greatest total size
    * @param waitNanos for how long a new command will wait in the log
    * @param costNanos for how long it will then run
    */
@@ -62,7 +62,10 @@ public final class Throttle {
     LIGHT,
     /** The state machine is what limits the commands. */
     FULL,
-    /** It may hang, or catch up in a moment, so there is no telling when a command would run. */
+    /**
+     * The state machine may hang, or catch up in a moment, so there is no telling when a command
+     * would run.
+     */
     LAGGING
   }
 
@@ -77,23 +80,32 @@ public final class Throttle {
     this.restsUntil = context.clock().nanos();
   }
 
-  /** The state machine has needed that time for so many commands, of any node. */
+  /** The state machine has needed {@code nanos} for {@code count} commands, of any node. */
   public void applied(long count, long nanos) {
     cost.add(count, nanos);
   }
 
-  /** The state machine has just worked for that time, and is to be idle for as long. */
+  /**
+   * The state machine has just worked for {@code nanos}, and must pause for as long, so that a
+   * member can catch up.
+   */
   public void oweRest(long nanos) {
     long now = context.clock().nanos();
     restsUntil = now + Math.max(restsUntil - now, -nanos) + 2 * nanos;
   }
 
-  /** Whether no command may enter the log, also none of another node. Short debts can wait. */
+  /**
+   * Whether no command may enter the log, also none of another node. Short pauses are collected
+   * first.
+   */
   public boolean rests() {
     return restsUntil - context.clock().nanos() >= MachineReports.NOTABLE_NANOS;
   }
 
-  /** This node waits for its commands only until that time. Later calls change nothing. */
+  /**
+   * This node waits for its commands only until the clock shows {@code nanos}. Later calls change
+   * nothing.
+   */
   public void closeAt(long nanos) {
     closesAt = OptionalLong.of(closesAt.orElse(nanos));
   }
@@ -102,7 +114,7 @@ public final class Throttle {
     return closesAt.isPresent();
   }
 
-  /** Called before the questions about new commands, once for many of them. */
+  /** Computes the limits that {@link #room} and {@link #isTooLate} use, once for many commands. */
   public void review() {
     long now = context.clock().nanos();
     long lag = calls.lagNanos();

@@ -85,7 +85,7 @@ public final class PendingCommands {
     return sent.size() + unsent.size();
   }
 
-  /** The total size of these commands. */
+  /** The total size of the pending commands. */
   long bytes() {
     return bytes;
   }
@@ -94,7 +94,10 @@ public final class PendingCommands {
     return !unsent.isEmpty();
   }
 
-  /** Sessions get the room in the log in the order of this time. There must be such a command. */
+  /**
+   * When the first unsent command was made; there must be one. Sessions get room in the log in the
+   * order of this time.
+   */
   long firstUnsentSince() {
     return unsent.element().deadline.since();
   }
@@ -138,8 +141,9 @@ public final class PendingCommands {
   }
 
   /**
-   * The same, but under overload only those that were made up to {@code othersSince}, when the
-   * oldest one of another session was. Returns whether it has stopped for that reason.
+   * Sends the waiting commands, but under overload only those that were made up to
+   * {@code othersSince}, the time of another session's oldest command. Returns whether it has
+   * stopped for that reason.
    */
   boolean sendUpTo(OptionalLong othersSince) {
     if (!unsent.isEmpty()) {
@@ -175,7 +179,10 @@ public final class PendingCommands {
         && pending.deadline.since() - othersSince.getAsLong() > 0;
   }
 
-  /** The others of a run enter only if it is accepted, so that they can still be rejected. */
+  /**
+   * Sends {@code first}, in a run if possible. The rest of the run enters the log only if the entry
+   * is accepted, so that those commands can still be rejected.
+   */
   private boolean sendFrom(Pending first, OptionalLong othersSince) {
     List<byte[]> run = unsent.size() > 1 ? nextRun(othersSince) : List.of();
     byte[] entry = run.size() < 2 ? first.alone(session.getAsLong())

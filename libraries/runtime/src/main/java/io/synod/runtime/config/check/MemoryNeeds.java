@@ -30,8 +30,9 @@ public record MemoryNeeds(long heap, long direct) {
   private static final String OF_THE_CLUSTER = ", here and with 'synod limits set'";
 
   /**
-   * By key, because the server need not be on the class path. A command needs the most where it is
-   * submitted, encoded from a record and decoded again; one of plain bytes needs 6 times its size.
+   * The limits are named by their keys, because the server need not be on the class path. A command
+   * needs the most where it is submitted, encoded from a record and decoded again; one of plain
+   * bytes needs 6 times its size.
    */
   private static final Map<String, Need> NEEDS = Map.of(
       ReplicationSettings.MAX_COMMAND.key(), new Need(9, 6, EVERYWHERE),

@@ -88,9 +88,9 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
   private final Object afterwards = new Object();
   /** Held in a turn, and by a thread that answers in place of the sleeping loop. */
   private final ReentrantLock inTurn = new ReentrantLock();
-  /** That other thread; usually null. */
+  /** The thread that answers in place of the sleeping loop; usually null. */
   private volatile Thread answering;
-  /** The exception with which it has failed, and which ends the loop. Guarded by the lock. */
+  /** What the answering thread has thrown. It ends the loop. Guarded by {@link #inTurn}. */
   private Throwable failedElsewhere;
   private volatile boolean stopping;
   private volatile boolean ended;

@@ -83,7 +83,10 @@ public final class MachineExtras {
     onSize.accept(stateBytes());
   }
 
-  /** As of the newest snapshot, whose length stands in if the state machine says nothing. */
+  /**
+   * The heap that the state needs as of the newest snapshot, whose length stands in if the state
+   * machine says nothing.
+   */
   public long stateBytes() {
     return last.heapBytes > 0 || machine instanceof DiskStateMachine ? last.heapBytes
         : inHeap(askedAfter.map(SnapshotInfo::length).orElse(0L));
