@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * The decided values that a node can read from its own journal while it runs. Ask only for decided
  * instances after the snapshot of the state machine: the journal also has votes that were not
- * chosen. Loop thread only. The defaults have nothing.
+ * chosen. Loop thread only. The default methods describe an empty journal.
  */
 public interface JournaledLog {
   /** For a journal that cannot be read, or that has no votes. */

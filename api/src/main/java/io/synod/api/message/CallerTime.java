@@ -37,7 +37,7 @@ public sealed interface CallerTime {
   record Limit(long timeoutMillis, long usedMillis) implements CallerTime {
     private static final int KIND = 0x80;
 
-    /** The same, so much later. */
+    /** This limit, {@code millis} later. */
     public Limit after(long millis) {
       return new Limit(timeoutMillis, usedMillis + millis);
     }
@@ -48,7 +48,9 @@ public sealed interface CallerTime {
     }
   }
 
-  /** The client closes in that time, which also ends the waiting for its earlier commands. */
+  /**
+   * The client closes in {@code inMillis}, which also ends the waiting for its earlier commands.
+   */
   record Closing(long inMillis) implements CallerTime {
     private static final int KIND = 0x81;
 

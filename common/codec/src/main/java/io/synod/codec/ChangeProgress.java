@@ -8,8 +8,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The encoding of what a change waits for, and of its outcome. No release reads the first once the
- * second is there. So a refusal that may pass has its kind in that place.
+ * The encoding of what a change waits for, and of its outcome. No release reads the step once there
+ * is an outcome. So a refusal that may pass has its kind in the place of the step.
  */
 final class ChangeProgress {
   private static final byte NONE = 0;

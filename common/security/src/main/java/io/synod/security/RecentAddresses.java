@@ -32,7 +32,7 @@ public final class RecentAddresses {
 
   private RecentAddresses() {}
 
-  /** Asks that service, which has the cache of the JDK. */
+  /** Looks up {@code host} with {@code service}, whose answers the JDK caches. */
   public static List<InetAddress> of(String host, Service service) throws UnknownHostException {
     return of(host, service, Path.of("/etc/hosts"), System.nanoTime());
   }

@@ -124,7 +124,10 @@ public final class Types<S> {
     return addValue(number, type, 1, writer, parser);
   }
 
-  /** The same for a class that version {@code since} of the application adds; see {@link Since}. */
+  /**
+   * Like {@link #addValue(int, Class, Function, Parser)}, for a class that version {@code since} of
+   * the application adds; see {@link Since}.
+   */
   public <T> Types<S> addValue(
       int number, Class<T> type, int since, Function<? super T, byte[]> writer, Parser<T> parser) {
     if (Schema.isBuiltIn(type)) {
@@ -221,7 +224,7 @@ public final class Types<S> {
   }
 
   /**
-   * What {@link Command#events} has returned for it.
+   * What {@link Command#events} has returned for {@code applied}.
    *
    * @throws IllegalArgumentException if an event needs a later version of the application
    */

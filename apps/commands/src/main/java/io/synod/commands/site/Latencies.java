@@ -50,7 +50,10 @@ public final class Latencies {
     return sites;
   }
 
-  /** For a command at the leader, or else at another node of that site. Empty if it is unknown. */
+  /**
+   * The latency of a command from {@code site}: at the leader if that is there, or else at another
+   * node. Empty if it is unknown.
+   */
   public Optional<Duration> from(String site, NodeId leader) {
     Optional<Duration> toLeader = siteOf(leader).flatMap(
         its -> its.equals(site) ? Optional.of(Duration.ZERO) : distances.between(its, site));
@@ -72,7 +75,7 @@ public final class Latencies {
             .thenComparing(id -> !id.equals(leader))).toList();
   }
 
-  /** Those of them that answer no later than the last one that a write needs. */
+  /** The main acceptors that answer no later than the last one that a write needs. */
   List<NodeId> acceptorsInReach(NodeId leader) {
     Optional<Duration> reach = toNearest(quorums::isWriteQuorum, leader);
     return acceptorsFrom(leader).stream().filter(id -> reach.isEmpty()

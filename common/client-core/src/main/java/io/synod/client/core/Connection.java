@@ -114,7 +114,10 @@ final class Connection implements MessageSender {
     }
   }
 
-  /** As {@link #hold}, and at least until the node has received all that was sent. */
+  /**
+   * Holds the connection like {@link #hold}, and at least until the node has received all that was
+   * sent.
+   */
   void drain(long session, long now) {
     if (phase != Phase.DRAINING) {
       hold(now);
@@ -152,7 +155,7 @@ final class Connection implements MessageSender {
     return limits.request() / STEPS_OF_TIMEOUT;
   }
 
-  /** Says once on each connection that the client closes at that time. */
+  /** Says once on each connection that the client closes at {@code closesAt}. */
   void tellClosing(long closesAt, long now) {
     if (!hasToldClosing) {
       hasToldClosing = true;

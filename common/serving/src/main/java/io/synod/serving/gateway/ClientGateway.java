@@ -311,7 +311,7 @@ public final class ClientGateway implements ClientReceiver {
     });
   }
 
-  /** Those before the first one that is too large. */
+  /** The commands before the first one that is too large. */
   private List<byte[]> fitting(List<byte[]> commands) {
     int fit = 0;
     while (fit < commands.size() && commands.get(fit).length <= limits.requestBytes) {
@@ -421,8 +421,8 @@ public final class ClientGateway implements ClientReceiver {
   }
 
   /**
-   * Whether less than this waits for all clients; if not, counts again and disconnects clients that
-   * do not read.
+   * Whether at most {@code bytes} of answers wait for all clients; if not, counts again and
+   * disconnects clients that do not read.
    */
   private boolean isBelow(long bytes) {
     long now = nanos.getAsLong();

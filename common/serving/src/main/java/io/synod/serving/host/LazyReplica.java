@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Leads the calls of an application to the node that a replica has now. While it has none, they
+ * Passes the calls of an application to the node that a replica has now. While it has none, they
  * wait in order, and the host is asked to load it. Thread-safe; the functions that it is given run
  * under its lock, and must not block.
  *
@@ -31,7 +31,7 @@ public final class LazyReplica<N> {
   private long calls;
   private volatile long usedAtNanos;
   private State state = State.STARTING;
-  /** Null while it starts or is unloaded. One that has stopped still answers. */
+  /** Null while the replica starts or is unloaded. A node that has stopped still answers. */
   private N node;
 
   private enum State { STARTING, LOADED, UNLOADED, ENDED }
@@ -54,7 +54,7 @@ public final class LazyReplica<N> {
   /** A call that waits, with so many bytes. Exactly one of its two functions gets called. */
   public record Call<N>(long bytes, Consumer<N> passed, Consumer<Refusal> refused) {}
 
-  /** {@code load} asks the host. */
+  /** {@code load} asks the host to load the replica. */
   public LazyReplica(NodeId replica, Runnable load, Shared shared) {
     this.replica = replica;
     this.load = load;
@@ -62,7 +62,7 @@ public final class LazyReplica<N> {
     used();
   }
 
-  /** Also while it is being loaded again. */
+  /** Whether the replica is unloaded, or still being loaded again. */
   public synchronized boolean isUnloaded() {
     return state == State.UNLOADED;
   }
@@ -76,7 +76,7 @@ public final class LazyReplica<N> {
     return usedAtNanos - nanos > 0;
   }
 
-  /** That node takes the calls from now on, and first those that wait. */
+  /** Passes calls to {@code started} from now on, beginning with those that wait. */
   public synchronized void loaded(N started) {
     state = State.LOADED;
     node = started;

@@ -14,7 +14,7 @@ import java.util.WeakHashMap;
 final class AccessOrders {
   static final int LARGE = 32;
 
-  /** A map stands here as its view of the values, which lives as long, and equals only itself. */
+  /** The key for a map is its view of the values, which lives as long and equals only itself. */
   private final Map<Object, Boolean> known = Collections.synchronizedMap(new WeakHashMap<>());
 
   boolean hasAccessOrder(LinkedHashMap<?, ?> map) {
@@ -23,7 +23,7 @@ final class AccessOrders {
             .orElseGet(() -> remember(map, isShownByClone(map)));
   }
 
-  /** Spares the clone. Returns that answer. */
+  /** Records the order of {@code map}, which spares a clone. Returns {@code hasAccessOrder}. */
   boolean remember(Object map, boolean hasAccessOrder) {
     known.put(((Map<?, ?>) map).values(), hasAccessOrder);
     return hasAccessOrder;

@@ -18,7 +18,9 @@ import java.util.function.Consumer;
 final class CanonicalEncoder extends Encoder {
   /** Rises when the bytes for a value change. */
   static final int FORM = 1;
-  /** The same for the bytes with hashes. It is above the form that earlier releases compare. */
+  /**
+   * Rises when the bytes with hashes change. It is above the form that earlier releases compare.
+   */
   static final int HASHED_FORM = 4;
   private static final int LARGE = 64;
 

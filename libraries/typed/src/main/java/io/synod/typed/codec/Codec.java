@@ -56,7 +56,7 @@ public final class Codec {
   private static final byte NULL = 0;
   private static final byte VALUE = 1;
   private static final byte NOT_ENCODED = 2;
-  /** Followed by a reason, so earlier releases read it like the one before. */
+  /** Followed by a reason, so earlier releases read it like {@link #NOT_ENCODED}. */
   private static final byte HELD_BACK = 3;
 
   private final AppKryo kryo;
@@ -123,7 +123,9 @@ public final class Codec {
         .map(field -> field.held(record));
   }
 
-  /** A record like that one, with copies of the chosen fields. They behave as after a restore. */
+  /**
+   * A record like {@code record}, with copies of the chosen fields. They behave as after a restore.
+   */
   public Object copy(Object record, Predicate<Object> chosen, int active, AllowedValues allowed) {
     List<RecordField> fields = fieldsOf(record.getClass());
     Object[] all = fields.stream().map(field -> field.held(record)).toArray();
@@ -158,7 +160,7 @@ public final class Codec {
     return forState(0);
   }
 
-  /** For a part of a state that lies inside of so many records. */
+  /** For a part of a state that lies inside of {@code depth} records. */
   AppKryo forState(int depth) {
     kryo.setMaxDepth(MAX_DEPTH - depth);
     return kryo;
@@ -213,7 +215,7 @@ public final class Codec {
     return encode(value, Integer.MAX_VALUE, AllowedValues.REQUEST);
   }
 
-  /** Without the fields of later versions than the active one. */
+  /** Encodes {@code value} without the fields of later versions than {@code active}. */
   public byte[] encode(Object value, int active, AllowedValues allowed) {
     kryo.setMaxDepth(maxDepth(value.getClass()));
     return encode(value, encoder.restart(active, allowed));

@@ -24,7 +24,7 @@ class DraftEncoder extends SnapshotEncoder {
     setOutputStream(outline);
   }
 
-  /** When the whole state is written. */
+  /** The draft. Call it when the whole state is written. */
   Draft draft() {
     return draft(total() + entryBytes + (objects + fields) * Draft.OBJECT_BYTES, Optional.empty());
   }

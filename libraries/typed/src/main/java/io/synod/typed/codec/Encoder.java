@@ -24,10 +24,10 @@ import java.util.function.Supplier;
 class Encoder extends Output {
   /** In the place of a number of fields or elements: each of them may be null. */
   static final int WITH_NULLS = -1;
-  /** In the same place, and before that: a comparator follows. */
+  /** In the place of a number of elements, and before {@link #WITH_NULLS}: a comparator follows. */
   static final int WITH_COMPARATOR = -2;
 
-  /** In the place of that mark, in a snapshot: the size of a hash table follows. */
+  /** In the place of {@link #WITH_COMPARATOR}, in a snapshot: the size of a hash table follows. */
   static final int WITH_BUCKETS = -3;
   /** In the place of a map's tag, in a snapshot: the stored entries of a table follow. */
   static final int WITH_STORED = -4;
@@ -40,9 +40,12 @@ class Encoder extends Output {
   private int version = 1;
   private AllowedValues allowed;
   private AllowedValues used = AllowedValues.BASIC;
-  /** Until it meets a null, it does not look for one first. Snapshots cannot take bytes back. */
+  /**
+   * Whether to look for a null before a collection is written. Otherwise the encoder takes its
+   * bytes back when it meets one, which a snapshot cannot do.
+   */
   private boolean expectsNull;
-  /** Null unless it must leave heap to the node. */
+  /** Null unless the encoder must leave heap to the node. */
   HeapClaim heap;
   /** The field that is being written, also after an exception. Null if no message names it. */
   String where;
@@ -76,7 +79,7 @@ class Encoder extends Output {
     return upTo(active);
   }
 
-  /** Only leaves out those fields. */
+  /** Leaves out the fields that later versions than {@code active} have added. */
   final Encoder upTo(int active) {
     fieldsUpTo = active;
     return this;
@@ -113,7 +116,7 @@ class Encoder extends Output {
     kryo.writeClassAndObject(this, value);
   }
 
-  /** The same for an object that may be {@link Undeclared}. */
+  /** Writes an object that may be {@link Undeclared}, with its number. */
   void anyObject(Object value) {
     Optional<Undeclared> undeclared =
         kryo.getClassResolver().getRegistration(value.getClass()) == null
@@ -149,7 +152,10 @@ class Encoder extends Output {
     block(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Also keeps half of a surrogate pair, which UTF-8 lacks; returns whether there is one. */
+  /**
+   * Writes a text, and keeps half of a surrogate pair, which UTF-8 lacks. Returns whether there is
+   * one.
+   */
   final boolean wholeText(String text) {
     boolean broken = hasHalfAPair(text);
     writeBoolean(broken);
@@ -202,7 +208,7 @@ class Encoder extends Output {
     return field.since() > fieldsUpTo || isEmpty(field, value);
   }
 
-  /** Whether it is the value that the field gets from older bytes, which lack it. */
+  /** Whether {@code value} is the one that the field gets from older bytes, which lack it. */
   final boolean isEmpty(RecordField field, Object value) {
     if (value instanceof Collection<?> collection) {
       return collection.isEmpty();
@@ -291,7 +297,7 @@ class Encoder extends Output {
     return true;
   }
 
-  /** Not by {@code contains}, which throws in a collection that takes no null. */
+  /** Looks for a null without {@code contains}, which throws in a collection that takes no null. */
   private <T> boolean marksNulls(Collection<T> all, Predicate<T> hasNull) {
     for (T one : all) {
       if (hasNull.test(one)) {

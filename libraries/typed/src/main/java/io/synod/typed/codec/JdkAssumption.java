@@ -33,7 +33,7 @@ enum JdkAssumption {
   HEAP_ORDER("a PriorityQueue that is filled in the order of its iterator keeps that order"),
   NULL_IN_LIST("List.copyOf copies a list that takes null");
 
-  /** Those that do not hold in this JVM. */
+  /** The assumptions that do not hold in this JVM. */
   static final List<JdkAssumption> BROKEN = failing(JdkAssumption::holds);
 
   private final String claim;
@@ -57,7 +57,7 @@ enum JdkAssumption {
         + " that depend on this fail: run the node with JDK 17 or 25, or upgrade Synod";
   }
 
-  /** Whether a snapshot of that collection or map depends on it. */
+  /** Whether a snapshot of that collection or map depends on this assumption. */
   boolean concerns(Object value) {
     Container row = Container.ofClass(value).orElse(Container.OF_LIBRARY);
     return switch (this) {

@@ -197,7 +197,7 @@ final class JdkValues {
   }
 
   private static String tagOf(Locale locale) {
-    String tag = ((Locale) locale.clone()).toLanguageTag(); // or that of the state keeps the text
+    String tag = ((Locale) locale.clone()).toLanguageTag(); // the clone spares the state a cached tag
     if (!Locale.forLanguageTag(tag).equals(locale)) {
       throw new IllegalArgumentException(
           "the locale " + locale + " has no language tag: make it with Locale.forLanguageTag");

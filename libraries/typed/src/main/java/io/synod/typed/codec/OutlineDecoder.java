@@ -29,7 +29,7 @@ final class OutlineDecoder extends TrialDecoder {
     draft.shared().ifPresent(numbers -> beExact(numbers, modifiable));
   }
 
-  /** False if only {@link #run} can tell. */
+  /** Whether the draft can be restored with stand-ins. False if only {@link #run} can tell. */
   static boolean passesWithStandIns(Codec codec, Draft draft) {
     StandIns standIns = new StandIns();
     try {

@@ -25,7 +25,10 @@ final class Postponed extends AbstractList<Object> {
   private Object[] last = {};
   private int filled;
 
-  /** For so many elements or entries in that field, inside of {@code depth} records. */
+  /**
+   * For {@code size} elements or entries in the field {@code where}, inside of {@code depth}
+   * records.
+   */
   Postponed(List<ValueCodec> codecs, int size, String where, int depth, AllowedValues allowed) {
     this.codecs = codecs;
     this.length = size * codecs.size();
@@ -93,8 +96,8 @@ final class Postponed extends AbstractList<Object> {
   }
 
   /**
-   * In format 2 or 3. Restores each record, and drops it at once; other values need no code of the
-   * application. Returns the number of objects that it has written.
+   * Writes the values in format 2 or 3. Restores each record, and drops it at once; other values
+   * need no code of the application. Returns the number of objects that it has written.
    */
   int writeTo(Codec codec, int active, Output out) {
     AppKryo kryo = codec.forState(depth);

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * in the same JVM. Unlike that of a wrapper, their class says that nobody can change the content.
  */
 final class ReadOnly {
-  /** A smaller one is searched, and so needs no more heap than the original. */
+  /** A set or map below this size has no index, and so needs no more heap than the original. */
   private static final int INDEXED = 9;
 
   private ReadOnly() {}
@@ -49,7 +49,10 @@ final class ReadOnly {
         : new Sequence((List<?>) filled);
   }
 
-  /** A warning if it is more than a list, set or map. {@code type} may be that of its stand-in. */
+  /**
+   * A warning if {@code value} is more than a list, set or map. {@code type} may be that of its
+   * stand-in.
+   */
   static Optional<String> loss(Object value, Class<?> type) {
     String name = type.getName();
     // ImmutableMap.of makes a BiMap of a single entry.

@@ -61,7 +61,7 @@ final class SerialForm {
     return read(List.of(container), Wanted.ENUM, seen -> seen.enumType);
   }
 
-  /** For a {@code HashMap} or {@code HashSet}. Slow unless it is empty. */
+  /** The sizing of a {@code HashMap} or {@code HashSet}. Slow unless it is empty. */
   Sizing sizingOf(Object table) {
     return read(List.of(table), Wanted.SIZING, seen -> table instanceof HashMap<?, ?>
         // Its fields, the load factor and the threshold, are the last eight bytes of its head.

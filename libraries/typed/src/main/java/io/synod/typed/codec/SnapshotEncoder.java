@@ -236,7 +236,10 @@ class SnapshotEncoder extends Encoder {
     });
   }
 
-  /** The row to write for a value of that one. A read-only value becomes a modifiable one. */
+  /**
+   * The row to write for a value of the row {@code own}. A read-only value becomes a modifiable
+   * one.
+   */
   Container stored(Container own, Object value, Container declared) {
     if (own.access() == Container.Access.MODIFIABLE) {
       if (own == Container.ENUM_SET || own == Container.ENUM_MAP) {

@@ -54,7 +54,7 @@ final class CheckedRecords {
       throws StorageException {
     Disk disk = OsDisk.ownerOnly();
     try {
-      // A killed process may have written records without forcing them; a replay makes them count.
+      // A killed process may have written records without an fsync; a replay makes them count.
       forceTree(disk, disk.created(directory));
     } catch (IOException e) {
       throw FileErrorMessages.unwritable(directory, e);
@@ -86,7 +86,10 @@ final class CheckedRecords {
     disk.forceDirectory(directory);
   }
 
-  /** Otherwise the guard would put back the other files, and report that all is well. */
+  /**
+   * Fails if the plugin's directory is gone. Otherwise the guard would put back the other files,
+   * and report that all is well.
+   */
   private boolean refuseLoss() throws IOException {
     if (Files.notExists(directory)) {
       throw new IOException("only its plugin knows its files");

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  *
  * <p>Synod supplies the lock, the identity, the snapshots and the journal's thread, which passes
  * all waiting records to one {@link RecordStore#append}. It refuses a store in which a record is
- * damaged, or a forced one is missing. The storage also serves hosts, states on disk,
+ * damaged, or an fsynced one is missing. The storage also serves hosts, states on disk,
  * {@code synod storage convert} and {@code synod log verify}.
  */
 public abstract class DirectoryStoragePlugin implements Plugins.StoragePlugin {

@@ -114,7 +114,7 @@ final class RecordJournal extends ThreadedJournal {
       return written;
     }
 
-    /** The store has forced the records already. */
+    /** The store has fsynced the records already. */
     @Override
     public void force(long position) throws IOException {
       if (position > end.durable()) {

@@ -52,7 +52,10 @@ public interface FrameConnection {
     /** The connection has ended, for whatever reason. Further calls are ignored. */
     void onClosed();
 
-    /** The same with a cause. If TLS has refused this end, Synod then tells the operator why. */
+    /**
+     * Like {@link #onClosed}, with a cause. If TLS has refused this end, Synod then tells the
+     * operator why.
+     */
     void onFailed(Throwable cause);
   }
 }

@@ -43,7 +43,7 @@ final class FramedChannel extends AbstractChannel implements FrameConnection.Rec
   private final Frames frames = new Frames();
   private final Queue<byte[]> arrived = new ConcurrentLinkedQueue<>();
   private final AtomicLong arrivedBytes = new AtomicLong();
-  /** Also true until the channel is registered. */
+  /** Whether a read is scheduled. Also true until the channel is registered. */
   private final AtomicBoolean isReadScheduled = new AtomicBoolean(true);
   private volatile boolean open = true;
   private SocketAddress remote = UNKNOWN;

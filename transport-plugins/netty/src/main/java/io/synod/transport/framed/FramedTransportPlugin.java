@@ -53,7 +53,7 @@ public abstract class FramedTransportPlugin implements Plugins.TransportPlugin {
      */
     Duration timeout();
 
-    /** Those of the node or client, with the keys that {@link Plugin#settings} declares. */
+    /** The settings of the node or client, with the keys that {@link Plugin#settings} declares. */
     Settings settings();
   }
 

@@ -19,7 +19,10 @@ import java.util.function.UnaryOperator;
 public final class StateHeap {
   private static final StateHeap OF_PROCESS =
       new StateHeap(HeapUse::now, HeapWatch::collect, System::nanoTime);
-  /** Loaded states may fill this much. The rest is for logs, restores and the application. */
+  /**
+   * Loaded states may fill this part of the heap. The rest is for logs, restores and the
+   * application.
+   */
   private static final double BUDGET = 0.5;
   /** The host warns if all states together would fill this much, as a single node does. */
   private static final double WARNING = 0.6;
@@ -27,11 +30,15 @@ public final class StateHeap {
   private static final double SHORT = 0.7;
   /** No load may fill the heap beyond this, where the host rejects writes. */
   private static final double FULL = 0.9;
-  /** For states that are being restored: the use of the heap shows them only afterwards. */
+  /**
+   * The part for states that are being restored: the use of the heap shows them only afterwards.
+   */
   private static final double LOADING = 0.1;
-  /** So that one large state whose restore hangs does not hold up all others. */
+  /** So many restores may exceed {@link #LOADING}, so that one that hangs holds up no other. */
   private static final int RESTORES_ANYWAY = 3;
-  /** A short heap takes this much in each period, because the loaded groups may all be busy. */
+  /**
+   * The part that a short heap still admits in each period, because all loaded groups may be busy.
+   */
   private static final double OVERDRAFT = 0.05;
   private static final long PERIOD_NANOS = Durations.ELECTION;
   /** So much may have been allocated since the last collection, and not count as used yet. */
@@ -47,11 +54,11 @@ public final class StateHeap {
   private final LongSupplier nanos;
   private final long capacity;
   private final long[] bytesIn = new long[Phase.values().length];
-  /** Of the states that are not small. */
+  /** How many states that are not small are being restored. */
   private int restores;
   private long overdrawn;
   private long periodBegan;
-  /** Until then, a load has lately found the heap short. */
+  /** The heap counts as short until this time, because a load has lately found it so. */
   private long shortUntil;
   private long nextCollection;
 
@@ -70,7 +77,7 @@ public final class StateHeap {
     this.nextCollection = periodBegan;
   }
 
-  /** For a host in this JVM, which must close it. */
+  /** Opens the accounts of a host in this JVM, which must close them. */
   public static OfHost open() {
     return OF_PROCESS.new OfHost();
   }
@@ -98,7 +105,7 @@ public final class StateHeap {
       periodBegan = now;
       overdrawn = 0;
     }
-    // Without other states it would wait in vain, and its size may be too high an estimate.
+    // Without other states the load would wait in vain, and its size may be too high an estimate.
     boolean isAlone = loaded() + loading <= part(OVERDRAFT);
     boolean admitted = (overdrawn == 0 || overdrawn + bytes <= part(OVERDRAFT))
         && (isAlone || leaves(needed, FULL) || collect() && leaves(needed, FULL));
@@ -176,7 +183,9 @@ public final class StateHeap {
       book(number, before -> new Account(Phase.LOADED, OptionalLong.of(bytes)));
     }
 
-    /** The same for the size in an old snapshot, which does not replace a larger one. */
+    /**
+     * Like {@link #weighed}, but with the size in an old snapshot, which replaces no larger one.
+     */
     public void atLeast(long number, long bytes) {
       book(number, before -> new Account(Phase.LOADED,
           OptionalLong.of(Math.max(bytes, before == null ? 0 : before.known().orElse(0)))));
@@ -206,7 +215,7 @@ public final class StateHeap {
       }
     }
 
-    /** In whole percent, because each other text is news for all hosts. */
+    /** Warns in whole percent, because each change of the text is sent to all hosts. */
     @Override
     public Optional<String> warning() {
       long all;
