@@ -131,7 +131,7 @@ public final class SiteExplanation {
     out.println();
   }
 
-  /** The best one, and for the present quorums also one in each other site. */
+  /** The best leader, and for the present quorums also one in each other site. */
   private List<NodeId> leaders(RuleChoice row) {
     Latencies latencies = row.latencies();
     Map<Optional<String>, NodeId> bySite = new LinkedHashMap<>();
@@ -145,7 +145,7 @@ public final class SiteExplanation {
     return time.map(known -> Math.round(known.toNanos() / NANOS_PER_TENTH) / 10.0).orElse(null);
   }
 
-  /** Adds its fields. */
+  /** Adds the fields of this explanation to {@code line}. */
   public JsonLine addTo(JsonLine line) {
     return line.put("rules", choices.stream().map(this::json).toList())
         .put("smallestWriteQuorum", present.stream()

@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 /**
  * Where the nodes of a tool's cluster are.
  *
- * @param sites of the first nodes, by index; empty if they have none. Further nodes begin again
+ * @param sites of the first nodes, by index; empty if they have none. Further nodes take them again
+ *     from the start
  */
 public record SiteLayout(List<String> sites, Distances distances) {
   public static final SiteLayout NONE = new SiteLayout(List.of(), Distances.NONE);
@@ -28,7 +29,7 @@ public record SiteLayout(List<String> sites, Distances distances) {
     return sites.get(node % sites.size());
   }
 
-  /** That node in its site. */
+  /** {@code seat} in the site of the node with that index. */
   public Seat place(int node, Seat seat) {
     return isEmpty() ? seat : seat.in(of(node));
   }
@@ -41,7 +42,7 @@ public record SiteLayout(List<String> sites, Distances distances) {
             : SitePath.parts(of(0)).size() == 1 ? "witness" : "witness/a")).toList();
   }
 
-  /** What is added between these two nodes. */
+  /** The round trip that the tool adds between these two nodes. */
   public Duration roundTrip(int one, int other) {
     return distances.isEmpty() ? Duration.ZERO
         : distances.between(of(one), of(other)).orElseThrow();

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 
 /**
  * Measures one command at a time in each site, next to what {@code explain} predicts. The leader is
- * where that advises. For one thread; blocks.
+ * where {@code explain} advises. For one thread; blocks.
  */
 final class SiteLatency {
   private static final double THOUSAND = 1e3;

@@ -197,7 +197,7 @@ final class JdkValues {
   }
 
   private static String tagOf(Locale locale) {
-    String tag = ((Locale) locale.clone()).toLanguageTag(); // the clone spares the state a cached tag
+    String tag = ((Locale) locale.clone()).toLanguageTag(); // or the original caches the text
     if (!Locale.forLanguageTag(tag).equals(locale)) {
       throw new IllegalArgumentException(
           "the locale " + locale + " has no language tag: make it with Locale.forLanguageTag");

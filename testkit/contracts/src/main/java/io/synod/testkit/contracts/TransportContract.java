@@ -109,7 +109,7 @@ public abstract class TransportContract extends PluginContract {
     return n1;
   }
 
-  /** The second one. */
+  /** The second of two nodes that know each other. */
   protected final TransportNode n2() {
     return n2;
   }

@@ -54,7 +54,10 @@ public record SimulatedSites(List<String> sites, Distances distances) {
     return seat.in(at(Math.floorMod(seat.isProcess() ? number - 1 : -number, sites.size())));
   }
 
-  /** The indexes of the nodes that fail with the site of that one, or with its whole region. */
+  /**
+   * The indexes of the nodes that fail with the site of node {@code index}, or with its whole
+   * region.
+   */
   public List<Integer> beside(int index, boolean inRegion, int nodes) {
     String site = inRegion ? SitePath.parts(at(index)).get(0) : at(index);
     return IntStream.range(0, nodes).filter(i -> SitePath.isIn(at(i), site)).boxed().toList();

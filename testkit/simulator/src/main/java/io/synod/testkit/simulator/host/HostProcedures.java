@@ -134,7 +134,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     }
   }
 
-  /** The operator knows the variants, and keeps the disks if a group needs all its copies. */
+  /** The operator knows the variants, and keeps the disks if a group needs all its replicas. */
   private void replaceDisks(SeededRandom random) {
     boolean robust = world.groups.values().stream().allMatch(HostProcedures::isRobust);
     inTurn(random, robust ? this::replaceDisk : host -> {});
@@ -153,7 +153,10 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     return console().groups().stream().filter(group -> master && isRobust(group)).toList();
   }
 
-  /** Whether {@code synod explain} says that it survives a failure. All its copies vote now. */
+  /**
+   * Whether {@code synod explain} says that {@code group} survives a failure. All its replicas vote
+   * now.
+   */
   private static boolean isRobust(SimulatedGroup group) {
     Configuration members = group.eras().active();
     return group.entry().isEmpty() || VariantTraits.of(group.variant()).tolerance(members)
@@ -219,7 +222,10 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     });
   }
 
-  /** The oracles of that cluster find a second master. */
+  /**
+   * Empties the only founder of another cluster, whose oracles would find a second placement
+   * service.
+   */
   private void emptyFounder(SeededRandom random) {
     withOtherCluster(random, 1, other -> {
       SimulatedHost founder = other.hosts.get(0);

@@ -20,7 +20,7 @@ final class ReplicaHandles {
   private static final long ROOM_BYTES = 8 * CALL_BYTES;
   private static final long TIMEOUT = 2 * EventSimulator.SECOND;
   private static final long RETURN = 200 * EventSimulator.MILLI;
-  /** The mean number of calls. */
+  /** The mean number of calls in a burst. */
   private static final int BURST = 6;
 
   private final HostWorld world;
@@ -37,7 +37,7 @@ final class ReplicaHandles {
         task -> world.simulator.after(TIMEOUT, task));
   }
 
-  /** The one of an unloaded replica, or else a new one. */
+  /** The handle of an unloaded replica, or else a new one. */
   Handle forStart(Copy copy) {
     return byNumber.compute(copy.number(), (number, earlier) ->
         earlier != null && earlier.replica.isUnloaded() ? earlier : new Handle(copy));
@@ -51,7 +51,7 @@ final class ReplicaHandles {
     Optional.ofNullable(byNumber.remove(number)).ifPresent(handle -> handle.replica.ended());
   }
 
-  /** It outlasts the starts of its replica. */
+  /** A handle outlasts the starts of its replica. */
   final class Handle {
     final LazyReplica<RunningReplica> replica;
     private long made;
@@ -91,7 +91,7 @@ final class ReplicaHandles {
       if (onTheirWay > 0) {
         violated(node + " is unloaded while " + onTheirWay + " calls wait for its turn");
       }
-      if (++unloads == 1 && random.nextInt(4) == 0) { // only once, so that the run comes to rest
+      if (++unloads == 1 && random.nextInt(4) == 0) { // only once, so that the run can quiesce
         world.simulator.after(random.exponential(RETURN), this::callInABurst);
       }
     }

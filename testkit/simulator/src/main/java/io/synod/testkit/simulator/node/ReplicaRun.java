@@ -39,7 +39,7 @@ public final class ReplicaRun {
   private final Consumer<Runnable> turns;
   private Optional<ClientGateway> gateway = Optional.empty();
 
-  /** These are null until it is put together. */
+  /** The next three fields are null until the replica is put together. */
   private SnapshotDriver snapshots;
   private PassiveAcceptorDriver passives;
   private NodeProcess process;
@@ -53,12 +53,12 @@ public final class ReplicaRun {
     this.turns = turns;
   }
 
-  /** Its state is in the heap. */
+  /** Opens the snapshots of a replica whose state is in the heap. */
   public void openSnapshots(SnapshotDriver.Site site) {
     snapshots = SnapshotDriver.inHeap(site);
   }
 
-  /** Its state is on disk. Returns the state machine to use. */
+  /** Opens the files of a replica whose state is on disk. Returns the state machine to use. */
   public StateMachine openFiles(SnapshotDriver.Site site, DiskParts parts, MachineWithFiles machine)
       throws IOException {
     DiskStateMachine state = parts.machine().apply(machine);
@@ -67,7 +67,7 @@ public final class ReplicaRun {
   }
 
   /**
-   * What its layers are made from, once its snapshots are open.
+   * What the replica's layers are made from, once its snapshots are open.
    *
    * @param isAlive whether this start still runs
    */
@@ -78,12 +78,12 @@ public final class ReplicaRun {
     return new NodeInputs(run, context, snapshots, machine, observer, master, passives);
   }
 
-  /** That process was made from the inputs. */
+  /** Sets the process that was made from {@link #inputs}. */
   public void runs(NodeProcess made) {
     process = made;
   }
 
-  /** Opens its side for clients. Only a replica with a log has one. */
+  /** Opens the gateway for clients. Only a replica with a log has one. */
   public ClientGateway serveClients(SimulatedReplica replica, EventSimulator simulator) {
     gateway = Optional.of(GatewayLoop.gateway(
         replica, process.machine(), turns, simulator.stream("gateway " + run)));
@@ -97,7 +97,7 @@ public final class ReplicaRun {
     return record;
   }
 
-  /** Within a turn. */
+  /** Delivers a message. Call it within a turn. */
   public void take(NodeId from, Message message) {
     observer.received(run, from, Labeled.contentOf(message));
     process.onMessage(from, message);

@@ -60,7 +60,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
     /** One message leaves for the network. */
     void leave(NodeId to, Message message);
 
-    /** The same for a message that does not wait behind the others. */
+    /** A message leaves for the network without waiting behind the others. */
     default void leaveAhead(NodeId to, Message message) {
       leave(to, message);
     }
@@ -265,7 +265,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
     crashAfter(effects, FaultKind.CRASH_AT_EFFECT);
   }
 
-  /** The same, on behalf of that fault. */
+  /** Plans a crash {@code steps} effects from now, on behalf of the fault {@code kind}. */
   void crashAfter(int steps, FaultKind kind) {
     stepsToCrash = steps;
     crashKind = kind;

@@ -48,8 +48,8 @@ import java.util.stream.Collectors;
 
 /**
  * One node with all its restarts. A turn consists of one event, messages of the node to itself
- * until there are none, and the end of the turn; then a force is requested and messages are sent. A
- * busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
+ * until there are none, and the end of the turn; then an fsync is requested and messages are sent.
+ * A busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
  */
 public final class SimulatedNode extends SimulatedMachine
     implements SimulatedEffects.Outlet, Endpoint {
@@ -100,7 +100,10 @@ public final class SimulatedNode extends SimulatedMachine
     onDisk = Optional.of(parts);
   }
 
-  /** From the next start on, it knows no members, unless it is a first one. Returns whether so. */
+  /**
+   * From the next start on, the node knows no members, unless it is a founder. Returns whether it
+   * has forgotten them.
+   */
   public boolean forgetList() {
     hasList = spec.initialConfiguration().member(id()).isPresent();
     return !hasList;
@@ -238,7 +241,7 @@ public final class SimulatedNode extends SimulatedMachine
     return factory.create(inputs);
   }
 
-  /** That of the current run of a node with a log. */
+  /** The core of the current run. The node must have a log. */
   public NodeCore core() {
     return ((SimulatedReplica.Altered) process).replica().core();
   }

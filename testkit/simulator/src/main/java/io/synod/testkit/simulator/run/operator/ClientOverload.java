@@ -17,7 +17,7 @@ import java.util.List;
 record ClientOverload(Site site) {
   /** So many commands fit into a time-out, and twice as many threads wait. */
   private static final int FITTING = 100;
-  /** From these a node learns what a command costs. */
+  /** From so many first commands, a node learns what a command costs. */
   private static final int FIRST_COMMANDS = 8;
 
   void run(SeededRandom random) {

@@ -16,7 +16,10 @@ import java.util.List;
 record LongBacklog(Site site) {
   private static final long SECOND = EventSimulator.SECOND;
   private static final int COMMAND_BYTES = 4 << 10;
-  /** Together they exceed the least backlog that a state machine takes, and the log's memory. */
+  /**
+   * Together the commands exceed the least backlog that a state machine takes, and the log's
+   * memory.
+   */
   private static final int COMMANDS = 32;
 
   void run(SeededRandom random) {
@@ -58,7 +61,7 @@ record LongBacklog(Site site) {
     console.awaitReady(console.replicas(), "all state machines are quick again");
   }
 
-  /** Returns whether all of them have the log in their journals. */
+  /** Returns whether all {@code slow} replicas have the log in their journals. */
   private boolean write(SimulatedNode leader, List<SimulatedNode> slow) {
     Console console = site.console();
     console.applies(leader, SECOND);
@@ -78,13 +81,16 @@ record LongBacklog(Site site) {
     return !node.layers().broadcast().decided().before(upTo);
   }
 
-  /** It has missed decisions, and learns no more until its state machine has a peer's snapshot. */
+  /**
+   * Whether {@code node} has missed decisions, and learns no more until its state machine has a
+   * peer's snapshot.
+   */
   private static boolean restores(SimulatedNode node) {
     return node.layers().snapshots().newest().filter(copy -> !hasLearned(node, copy.last()))
         .isPresent();
   }
 
-  /** Its journal is now longer than its memory. */
+  /** Restarts {@code node}, whose journal is now longer than the memory for its log. */
   private void restart(SimulatedNode node, SimulatedNode leader) {
     boolean voted = node.votes();
     InstanceId written = leader.layers().broadcast().decided();

@@ -95,7 +95,9 @@ record PlannedChanges(Site site) implements ChangePlanner.Places {
     }
   }
 
-  /** Whether it leads to a configuration at all. One without an acceptor has no plan. */
+  /**
+   * Whether {@code change} leads to a configuration at all. One without an acceptor has no plan.
+   */
   private boolean isPossible(Change change) {
     try {
       change.applyTo(site.console().active());
@@ -129,7 +131,7 @@ record PlannedChanges(Site site) implements ChangePlanner.Places {
     return site.console().awaitLeader().process().membershipStatus().tolerance();
   }
 
-  /** As {@code Membership.plan} does. */
+  /** Plans the change as {@code Membership.plan} does. */
   private ChangePlan plan(Change change, SimulatedNode at) {
     List<ChangePlan> plan = new ArrayList<>();
     at.event(() -> {
@@ -150,7 +152,7 @@ record PlannedChanges(Site site) implements ChangePlanner.Places {
     return site.console().outcome(at, change, nanos, then -> named.ask(at, expected, then));
   }
 
-  /** The rules may well refuse it. */
+  /** A random change, which the rules may well refuse. */
   private Change drawn(SeededRandom random) {
     Configuration active = site.console().active();
     List<Seat> seats = random.shuffled(active.members()).stream().map(Seat::of).toList();
