@@ -85,12 +85,18 @@ public final class TypedStateMachine<S> implements StateMachine {
   private RecordsSignal records = new RecordsSignal();
   private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
-  /** For an import. Empty as soon as this machine runs with its copy, or has another state. */
+  /**
+   * The copy of the initial state, kept for an import. Empty as soon as this machine runs with that
+   * copy, or has another state.
+   */
   private Optional<InitialCopy> initialCopy;
-  /** For snapshots: those of the last applied command, so that all replicas write equal bytes. */
+  /**
+   * The values that snapshots may have: those that the last applied command allowed, so that all
+   * replicas write equal bytes.
+   */
   private AllowedValues allowedValues;
   private FormatHistory history = FormatHistory.EARLIER;
-  /** As of the last snapshot that was written or restored. */
+  /** The heap that the state needs, as of the last snapshot that was written or restored. */
   private volatile long heapBytes;
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
   private boolean besideOlderSynod;
@@ -240,7 +246,10 @@ public final class TypedStateMachine<S> implements StateMachine {
     return withoutOrders(log, () -> result(command, result, AllowedValues.of(log)));
   }
 
-  /** Returns these bytes. See {@link FormatHistory#UPGRADED} for what the replicas compare. */
+  /**
+   * Returns the bytes of {@code encoding}. See {@link FormatHistory#UPGRADED} for what the replicas
+   * compare.
+   */
   private byte[] withoutOrders(Context log, Supplier<byte[]> encoding) {
     byte[] bytes = encoding.get();
     if (history == FormatHistory.UPGRADED && log instanceof ComparedOutcomes outcomes) {
@@ -519,7 +528,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     return bytes;
   }
 
-  /** Takes the place of that machine in a running node, whose finisher stays. */
+  /** Takes the place of {@code earlier} in a running node, whose finisher stays. */
   void succeed(TypedStateMachine<S> earlier) {
     records = earlier.records;
     access = earlier.access;
@@ -546,7 +555,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     return (Command<S, ?>) decoded;
   }
 
-  @SuppressWarnings("unchecked") // as above
+  @SuppressWarnings("unchecked") // the codec has checked that the query is for this state
   private Query<S, ?> query(Object decoded) {
     return (Query<S, ?>) decoded;
   }

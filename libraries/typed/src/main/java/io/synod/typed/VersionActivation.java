@@ -75,7 +75,10 @@ final class VersionActivation {
     return now;
   }
 
-  /** Takes that agreement, and returns {@code state}. Throws if this release does not fit them. */
+  /**
+   * Takes {@code agreed} as the agreement, and returns {@code state}. Throws if this release does
+   * not fit them.
+   */
   ReplicatedState adopt(ReplicatedState state, Optional<Agreement> agreed) {
     release.requireFit(state.version(), agreed);
     agreement = agreed.map(known -> known.sharing(layout));

@@ -185,7 +185,10 @@ public final class MemberChanges {
     return coordinator;
   }
 
-  /** For a plan: passes what other changes, the goal, the replicas and the master object. */
+  /**
+   * Passes the objections to {@code wanted} of other changes, the goal, the replicas and the
+   * configuration master.
+   */
   public void objections(Configuration wanted, Consumer<List<String>> then) {
     List<NodeId> newcomers = wanted.ids().stream()
         .filter(id -> wanted.mayLead(id) && !members.active().mayLead(id)).toList();

@@ -126,7 +126,7 @@ public final class VoteRetention {
   /**
    * Old votes are kept until all leaders have their values, and after a restart nobody knows what
    * an absent one has. If they leave no space for a 1c, nothing could be decided, not even that the
-   * absent one loses its vote. So those give way whose values are on the disk of this process.
+   * absent one loses its vote. So the votes give way whose values are on the disk of this process.
    */
   void makeRoom(PaxosAcceptor acceptor, Phase1c phase1c) {
     long needed = 0;

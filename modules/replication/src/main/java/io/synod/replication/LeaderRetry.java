@@ -66,8 +66,8 @@ final class LeaderRetry {
   }
 
   /**
-   * The owner of that ballot proposes. If it is new, it has refused what this node sent during its
-   * phase 1, and takes it now.
+   * Called when the owner of {@code ballot} proposes. A new leader has refused what this node sent
+   * during its phase 1, and accepts it now.
    */
   void onProposing(Ballot ballot) {
     if (ballot.sameLeader(readyIn) || !forwarder.leader().equals(Optional.of(ballot.proposer()))) {

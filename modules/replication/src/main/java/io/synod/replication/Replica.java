@@ -166,7 +166,10 @@ public final class Replica implements ReplicatedStateMachine {
         Durations.COSTLY_RESEND, Durations.COSTLY_RESEND_MAX, resend);
   }
 
-  /** Then no snapshot is possible, and peers may need the whole log to decide the skip. */
+  /**
+   * Whether decisions are held back for a skip. No snapshot is possible meanwhile, and peers may
+   * need the whole log to decide the skip.
+   */
   public boolean waitsForSkip() {
     return skips.holdsBack();
   }
@@ -239,7 +242,7 @@ public final class Replica implements ReplicatedStateMachine {
     return progress.stalledNanos();
   }
 
-  /** As {@link #commandsStalledNanos}, for the reads that need the leader. */
+  /** Like {@link #commandsStalledNanos}, but for the reads that need the leader. */
   public long readsStalledNanos() {
     return readService.stalledNanos();
   }
@@ -323,7 +326,10 @@ public final class Replica implements ReplicatedStateMachine {
     }
   }
 
-  /** From now on, notes the applied values there. Returns what answers the reads of that log. */
+  /**
+   * From now on, notes the applied values in {@code log}. Returns what answers the reads of that
+   * log.
+   */
   public Consumers feed(AppliedLog log) {
     consumers = Optional.of(new Consumers(context, machine, log, broadcast::leading,
         then -> read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, then::accept)));
@@ -431,7 +437,7 @@ public final class Replica implements ReplicatedStateMachine {
     return machine;
   }
 
-  /** Whether a quicker peer can send again so many bytes of the log, which wait for the machine. */
+  /** Whether a quicker peer can resend the {@code bytes} of log that wait for the machine. */
   public boolean isAtPeer(long bytes) {
     return (machine.calls().lagNanos() >= MachineReports.LAG_NANOS / 2
         || bytes > throttle.mostBytesOfAll()) && members.get().stream().anyMatch(
@@ -512,7 +518,10 @@ public final class Replica implements ReplicatedStateMachine {
         peer -> !peer.equals(context.self()) && detector.hears(peer) && !reports.lags(peer)));
   }
 
-  /** Refuses new commands, and closes in that time. Returns whether callers still wait. */
+  /**
+   * Begins a graceful shutdown of {@code nanos}, and refuses new commands. Returns whether callers
+   * still wait.
+   */
   public boolean drain(long nanos) {
     throttle.closeAt(context.clock().nanos() + nanos);
     return own.isAwaited() || clients.waiting() > 0;

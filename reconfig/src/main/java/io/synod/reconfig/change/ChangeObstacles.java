@@ -92,7 +92,7 @@ final class ChangeObstacles {
         || leader.tracker().detector().hasReportedSince(id, ageNanos.getAsLong()));
   }
 
-  /** After the change, those that have not met would take each other for emptied members. */
+  /** After the change, founders that have not met would take each other for emptied members. */
   private Optional<String> missingFounders() {
     Configuration target = joining.resolved();
     List<NodeId> founders = target.members().stream()

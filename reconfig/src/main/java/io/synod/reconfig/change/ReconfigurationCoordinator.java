@@ -289,7 +289,7 @@ public final class ReconfigurationCoordinator {
             + " acceptors, or change to those that have its log");
   }
 
-  /** Also if automation has suspended or restored members since. */
+  /** Whether the change is decided, even if automation has suspended or restored members since. */
   private boolean isDecided(Era expected, Configuration wanted) {
     Optional<Configuration> made = configurations.known(expected.next());
     return expected.compareTo(configurations.current()) < 0

@@ -63,7 +63,7 @@ public final class ReconfigurationServer {
 
   /** A node sends a request because this node leads, or led earlier. */
   public void onRequest(NodeId from, RequestReconfiguration ask) {
-    // This node may lead, or be free for it, when such a request is repeated.
+    // This node may lead, or be free for the change, when such a request is repeated.
     served.values().removeIf(RemoteRequest::isLeftToNextLeader);
     Key key = new Key(from, ask.number());
     RemoteRequest request = served.get(key);

@@ -89,7 +89,10 @@ final class CounterLoad {
     return report;
   }
 
-  /** The same with these replicas, which the report calls {@code all}. */
+  /**
+   * Ends the clients, and compares what they have observed with the state of {@code replicas},
+   * which the report calls {@code all}.
+   */
   DemoReport check(String all, Supplier<Map<String, Optional<Session>>> replicas)
       throws InterruptedException {
     DemoReport report = load.end();

@@ -74,7 +74,7 @@ final class GroupShapes {
         first -> ofNew(spec, variant));
   }
 
-  /** For a group whose quorums need sites. It has all its copies from the start. */
+  /** For a group whose quorums need sites. It has all its replicas from the start. */
   Administration.Shapes ofNew(GroupSpec spec, Zones zones) {
     ComposedVariant variant = refusing(() -> host.variant(spec.variant()));
     spec.passives().forEach(this::refuseUnlessAllowed);
@@ -119,7 +119,7 @@ final class GroupShapes {
         (resolved ? stored : named).get(Math.max(0, Math.min(hosts, most) - least)).get();
   }
 
-  /** Runs it now, and gives its result or its refusal later. */
+  /** Runs {@code attempt} now, and gives its result or its refusal later. */
   static <T> Supplier<T> outcome(Supplier<T> attempt) {
     try {
       T result = attempt.get();
@@ -152,7 +152,9 @@ final class GroupShapes {
         host.named(given), configs.resolve(shape, given, written).config(), written))));
   }
 
-  /** Copies get other names whenever they move, so nothing may depend on those of the stand-ins. */
+  /**
+   * Replicas get other names whenever they move, so nothing may depend on those of the stand-ins.
+   */
   private Shape checked(Shape shape) {
     ShapeRules its = template(shape).rules();
     List<Copy> moved = HostedVariant.placeholders(shape.roles().size()).stream()
@@ -163,7 +165,7 @@ final class GroupShapes {
     return shape;
   }
 
-  /** For groups with these entries. */
+  /** The shape that {@code change} gives each of the {@code groups}. */
   List<Administration.NewShape> changed(
       List<GroupEntry> groups, HostChange.Configure change, Zones zones) {
     Map<List<Object>, Shape> changed = new HashMap<>();
@@ -182,12 +184,12 @@ final class GroupShapes {
     }).toList();
   }
 
-  /** {@code before} is resolved. */
+  /** The shape after {@code change}. {@code before} must be resolved. */
   Shape changed(Shape before, HostChange.Configure change) {
     return changed(before, change, copies -> List.of());
   }
 
-  /** {@code choices} has the sites that so many copies could get, if the quorums need some. */
+  /** {@code choices} has the sites that so many replicas could get, if the quorums need some. */
   private Shape changed(
       Shape before, HostChange.Configure change, IntFunction<List<List<String>>> choices) {
     ResolvedVariant old = before.resolved().orElseThrow();
@@ -254,7 +256,8 @@ final class GroupShapes {
   }
 
   boolean canBeRestored(Shape shape) {
-    // It begins with one copy, in one site. If it is not usable, the attempt reports the error.
+    // A restored group begins with one replica, in one site. If the shape is not usable, the
+    // attempt reports the error.
     return !shape.hasSites()
         && configs.usable(shape).map(its -> GroupBackup.fits(its.config())).orElse(true);
   }

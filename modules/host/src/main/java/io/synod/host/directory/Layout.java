@@ -40,7 +40,7 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     this(copies, leaving, leader, moving, pinned, degraded, GroupPlacement.AUTOMATIC, List.of());
   }
 
-  /** The replicas and those that leave. */
+  /** All replicas, including those that leave. */
   public List<Copy> all() {
     return leaving.isEmpty() ? copies : Stream.concat(copies.stream(), leaving.stream()).toList();
   }

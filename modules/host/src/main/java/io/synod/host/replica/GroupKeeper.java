@@ -31,16 +31,16 @@ import java.util.function.UnaryOperator;
 
 /**
  * At the leader of a group: gives it the configuration that the directory wants, and tells the
- * master when the copies that leave are no longer needed.
+ * placement service when the replicas that leave are no longer needed.
  *
- * <p>The entry may be old. So the keeper notes the last era, lets the master confirm the target,
- * and changes only that era. A target that replaces an unsettled one has a copy that the noted era
- * lacks, so the group can settle on it only in a later era. Hence no change names a copy that is
- * already retired. If the new target lacks such a copy, {@link Revision#needsEra} says so, and the
- * keeper makes a later era with the same members.
+ * <p>The entry may be old. So the keeper notes the last era, lets the placement service confirm the
+ * target, and changes only that era. A target that replaces an unsettled one has a replica that the
+ * noted era lacks, so the group can settle on it only in a later era. Hence no change names a
+ * replica that is already retired. If the new target lacks such a replica,
+ * {@link Revision#needsEra} says so, and the keeper makes a later era with the same members.
  */
 final class GroupKeeper {
-  /** The master hears of a complete era a moment after the group. */
+  /** The placement service hears of a complete era a moment after the group. */
   private static final long SETTLE_AGAIN_NANOS = 2 * Schedule.QUICK_ROUND_NANOS;
   /** A founder gets its vote by itself, so thousands of new groups need no change for that. */
   private static final long FOUNDING_NANOS = 3 * Durations.RESEND_MAX;
@@ -62,7 +62,10 @@ final class GroupKeeper {
   /** What was decided when the members were first seen to be those of this era. */
   private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
   private OptionalLong withoutVoteSince = OptionalLong.empty();
-  /** The last revision for which this replica has made such an era. */
+  /**
+   * The last revision for which this replica has made the era that {@link Revision#needsEra} asks
+   * for.
+   */
   private long fenced;
   private long refusals;
   private String lastRefusal = "";
@@ -120,7 +123,10 @@ final class GroupKeeper {
     }
   }
 
-  /** After that era, no change towards an earlier target can succeed. */
+  /**
+   * Makes an era with the same members, after which no change towards an earlier target can
+   * succeed.
+   */
   private void fence(long revision) {
     waiting = true;
     core.members().coordinator().change(configurations.current(), lastEra(), new ChangeRequest() {
@@ -225,7 +231,7 @@ final class GroupKeeper {
   }
 
   /**
-   * The copies that leave may go when the last era is active, and each of its replicas votes, has
+   * The replicas that leave may go when the last era is active, and each of its replicas votes, has
    * recorded it, and has the log up to then on its disk.
    */
   private void settleIfCopied() {

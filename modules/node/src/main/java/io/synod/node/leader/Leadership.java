@@ -31,8 +31,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The only class that moves the leadership, or keeps this node from it. Other parts give or
- * withdraw a {@link Reason}. A leader that is not fit to lead hands over without one, if another
- * member is fitter. Loop thread only.
+ * withdraw a {@link Reason}. A leader that is not fit to lead hands over without a reason, if
+ * another member is fitter. Loop thread only.
  *
  * <p>All transfers share one ranking of successors, and one back-off: a member that has not taken
  * the leadership, or has lost it early, is not asked again during its {@link Probation}.
@@ -40,14 +40,14 @@ import java.util.function.BooleanSupplier;
 public final class Leadership implements Handover {
   /** After this time, a successor that does not lead is taken to have missed its turn. */
   private static final long TRANSFER_NANOS = Schedule.WATCH_NODE.nanos();
-  /** No reason at all is the mildest. */
+  /** Orders the reasons why members are unfit. A fit member, which has none, comes first. */
   private static final Comparator<Optional<Unfit>> MILDEST_FIRST = Comparator.comparing(
       reason -> reason.orElse(null), Comparator.nullsFirst(Comparator.<Unfit>reverseOrder()));
 
   /** Why this node should not lead, although it may be fit. */
   public enum Reason {
     CLOSING("this node is closing", true),
-    /** It stays a candidate, because it may turn out that no other member can lead. */
+    /** This node stays a candidate, because it may turn out that no other member can lead. */
     REBUILDING("this replica is to be rebuilt", false),
     COPYING("this replica is being rebuilt", true);
 

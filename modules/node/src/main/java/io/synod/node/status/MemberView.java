@@ -154,7 +154,7 @@ public final class MemberView implements MemberFacts.Source {
         && active().member(context.self()).filter(MemberView::needsKnownStore).isPresent();
   }
 
-  /** The same for another member, as far as this node knows. */
+  /** Whether {@code other} may neither vote nor lead with its store, as far as this node knows. */
   public boolean isWithoutVote(Member other) {
     return needsKnownStore(other) && eras.isWithoutVote(other);
   }
@@ -173,7 +173,7 @@ public final class MemberView implements MemberFacts.Source {
     return configurations.activeConfiguration();
   }
 
-  /** Why this node cannot talk to some of these, although they run. */
+  /** Why this node cannot talk to some of the {@code silent} members, although they run. */
   List<String> mismatches(Collection<NodeId> silent) {
     return silent.stream().flatMap(id -> mismatchOf(id).stream()).toList();
   }
@@ -223,7 +223,7 @@ public final class MemberView implements MemberFacts.Source {
     return missing;
   }
 
-  /** Whether these acceptors would suffice for a new leader. */
+  /** Whether the acceptors that match {@code wanted} would suffice for a new leader. */
   boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
     QuorumSystem system = quorums.apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
@@ -286,7 +286,10 @@ public final class MemberView implements MemberFacts.Source {
             .allMatch(detector::isAlive);
   }
 
-  /** Its notice lapses, but that is no sign of a vote if nothing else has come from it either. */
+  /**
+   * The notice that {@code id} has no vote lapses. That is no sign of a vote if nothing else has
+   * come from it either.
+   */
   private boolean hasFallenSilentWithoutVote(NodeId id) {
     return !notices.withoutVote(id) && notices.lastSaidWithoutVote(id)
         .filter(age -> !detector.hasReportedSince(id, age - 1)).isPresent();

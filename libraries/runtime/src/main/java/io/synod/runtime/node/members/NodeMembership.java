@@ -59,7 +59,7 @@ public final class NodeMembership implements Membership {
     <T> CompletionStage<T> ask(Consumer<LoopQuery<T>> body);
   }
 
-  /** The other parts that it uses. */
+  /** The other parts of the node that a {@link NodeMembership} uses. */
   public record MembershipServices(
       LoopTimers timers, Clock clock, CallerFutures completions,
       NodeConfig config) {}
@@ -233,7 +233,7 @@ public final class NodeMembership implements Membership {
         .thenCompose(outcome -> caller.ask(query -> query.answer(outcome)));
   }
 
-  /** For work that blocks. */
+  /** Runs {@code work}, which may block, on a thread of its own. */
   private <T> CompletionStage<T> aside(String purpose, Supplier<T> work) {
     return CompletableFuture.supplyAsync(work, task -> {
       Thread thread = new Thread(task, "synod-" + services.config.node() + "-" + purpose);
@@ -297,7 +297,10 @@ public final class NodeMembership implements Membership {
         })).thenApply(outcome -> withWarnings(outcome, after -> replaced.get()));
   }
 
-  /** The asked node finds them itself, because a leader of an earlier release would send none. */
+  /**
+   * The asked node finds the warnings itself, because a leader of an earlier release would send
+   * none.
+   */
   private ChangeOutcome withWarnings(ChangeOutcome outcome, UnaryOperator<Configuration> before) {
     if (!(outcome instanceof ChangeOutcome.Active active)) {
       return outcome;

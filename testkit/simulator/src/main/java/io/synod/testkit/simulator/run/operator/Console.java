@@ -49,7 +49,7 @@ final class Console {
     this.submit = submit;
   }
 
-  /** That of the highest era that a running node reports as active. */
+  /** The configuration of the highest era that a running node reports as active. */
   Configuration active() {
     KnownConfigurations eras = nodes.stream().filter(SimulatedNode::up).map(SimulatedNode::eras)
         .max(Comparator.comparing(KnownConfigurations::active)).orElseThrow();
@@ -89,7 +89,10 @@ final class Console {
         && awaitLeader().changesNothing(), this::problems);
   }
 
-  /** Waits until these are ready, and gives a new store its vote if its status asks for that. */
+  /**
+   * Waits until {@code those} are ready, and gives a new store its vote if its status asks for
+   * that.
+   */
   void awaitReady(List<SimulatedNode> those, String after) {
     time.require("ManualWorks", after, () -> {
       those.stream().filter(this::asksForVote).findFirst().ifPresent(this::replaceByItself);
@@ -103,7 +106,7 @@ final class Console {
             .flatMap(Optional::stream).anyMatch(text -> text.contains(advice))).isPresent();
   }
 
-  /** In some variants the leader does it, so the manual says to do it only if that lasts. */
+  /** In some variants the leader replaces the store, so the manual says to wait a moment first. */
   private void replaceByItself(SimulatedNode node) {
     Seat seat = Seat.of(active().member(node.id()).orElseThrow());
     if (!time.await(EventSimulator.SECOND, () -> !asksForVote(node))) {
@@ -125,7 +128,10 @@ final class Console {
         })));
   }
 
-  /** The same with another way to ask. */
+  /**
+   * Requests the change through {@code ask}, and cancels it if it has not ended after
+   * {@code nanos}.
+   */
   ChangeOutcome outcome(
       SimulatedNode at, Change change, long nanos, Consumer<Consumer<ChangeOutcome>> ask) {
     List<ChangeOutcome> outcome = new ArrayList<>();
