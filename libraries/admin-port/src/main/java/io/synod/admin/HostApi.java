@@ -17,7 +17,7 @@ import io.synod.api.replication.StateComparison;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.Restoration;
-import io.synod.runtime.node.ReplicaLine;
+import io.synod.runtime.node.ReplicaProxy;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import java.io.InputStream;
 import java.util.Map;
@@ -186,7 +186,7 @@ final class HostApi implements Served {
   CompletionStage<AdminResponse> group(AdminRequest request) {
     String name = name(request);
     CompletionStage<Map<String, Object>> local = Answers.within(Answers.SOON_SECONDS, "replica",
-        host.replica(name).thenCompose(found -> found.filter(node -> !ReplicaLine.isUnloaded(node))
+        host.replica(name).thenCompose(found -> found.filter(node -> !ReplicaProxy.isUnloaded(node))
             .map(node -> NodeApi.describe(node, () -> Health.GOOD))
             .orElse(CompletableFuture.completedFuture(null))))
         .exceptionally(failure -> Map.of("problem", AdminResponse.reason(failure)));

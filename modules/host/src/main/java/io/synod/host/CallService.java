@@ -157,7 +157,7 @@ final class CallService {
     if (!taken && call.kind() == HostMessage.Call.Kind.LOCAL_QUERY) {
       network.accept(from, answer(call.number(), Directory.changesIn(entries, call.bytes())));
     } else if (!taken) {
-      network.accept(from, unknown(call.number(), replicas.masterFailure()
+      network.accept(from, unknown(call.number(), replicas.placementServiceFailure()
           .orElseGet(() -> "the placement service does not run at " + context.self())));
     }
   }

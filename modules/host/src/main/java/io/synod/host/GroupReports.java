@@ -153,12 +153,12 @@ final class GroupReports {
     return entries.exists(copy) && !reports.containsKey(copy.host());
   }
 
-  boolean hasMaster() {
+  boolean hasPlacementService() {
     return entries.group(GroupEntry.MASTER.name()).filter(this::serves).isPresent();
   }
 
-  private boolean lacksMaster(GroupEntry group) {
-    return group.usesMaster() && !hasMaster();
+  private boolean lacksPlacementService(GroupEntry group) {
+    return group.usesMaster() && !hasPlacementService();
   }
 
   private OptionalInt tolerates(GroupEntry group) {
@@ -181,7 +181,7 @@ final class GroupReports {
    */
   private boolean hasUnknownVoters(GroupEntry group) {
     Layout layout = group.layout();
-    return layout.moving() || lacksMaster(group)
+    return layout.moving() || lacksPlacementService(group)
         || layout.degraded() && layout.copies().stream().allMatch(this::works);
   }
 

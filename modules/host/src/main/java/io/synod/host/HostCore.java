@@ -69,8 +69,8 @@ public final class HostCore {
     bootstrap = new Bootstrap(context, records, peers);
     names = new HostNames(context, records.entries());
     calls = new Calls(context, peers, records.entries(), this::send);
-    registration =
-        new Registration(context, records, calls, this::onRegistered, this::masterFailure);
+    registration = new Registration(
+        context, records, calls, this::onRegistered, this::placementServiceFailure);
     level = new ClusterLevel(context, records.entries(), calls, registration);
     replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart, this::mayWork,
         () -> master.apply(new Directory(this::onMasterVersion)));
@@ -113,8 +113,8 @@ public final class HostCore {
     tick();
   }
 
-  private Optional<String> masterFailure() {
-    return replicas.masterFailure();
+  private Optional<String> placementServiceFailure() {
+    return replicas.placementServiceFailure();
   }
 
   private boolean mayStart(GroupEntry group) {

@@ -42,7 +42,7 @@ final class Readiness {
   Health of(GroupReports reports) {
     Map<Long, String> awaited = new TreeMap<>();
     List<String> troubled = new ArrayList<>();
-    boolean servesAny = reports.hasMaster();
+    boolean servesAny = reports.hasPlacementService();
     for (GroupEntry group : entries.groups()) {
       for (Copy copy : group.layout().all().stream().filter(c -> c.host().equals(self)).toList()) {
         servesAny = servesAny || reports.serves(group);
@@ -96,10 +96,10 @@ final class Readiness {
           + " and vote; 'synod groups list' shows them. If one has stopped, restart the host, or"
           + " replace it with 'synod groups move'. The first is " + awaited.iterator().next());
     }
-    return servesAny ? Optional.empty() : replicas.masterFailure().or(() -> Optional.of(self
-        + " reaches no quorum of the placement service, nor of any of its groups. Start the hosts"
-        + " that 'synod hosts list' shows as down, or check the network. If their disks are lost,"
-        + " see 'Lost placement service' in docs/host-repair.md"));
+    return servesAny ? Optional.empty() : replicas.placementServiceFailure().or(() -> Optional.of(
+        self + " reaches no quorum of the placement service, nor of any of its groups. Start the"
+        + " hosts that 'synod hosts list' shows as down, or check the network. If their disks are"
+        + " lost, see 'Lost placement service' in docs/host-repair.md"));
   }
 
   private Optional<String> warning(List<String> troubled) {

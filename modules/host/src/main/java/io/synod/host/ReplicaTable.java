@@ -47,7 +47,7 @@ final class ReplicaTable {
   private final HostRecords records;
   private final LocalReplica.Owner owner;
   private final Predicate<GroupEntry> mayStart;
-  private final Supplier<StateMachine> masters;
+  private final Supplier<StateMachine> placementMachines;
   private final Map<Long, LocalReplica> byNumber = new LinkedHashMap<>();
   private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
   private final Set<LocalReplica> waiting = new LinkedHashSet<>();
@@ -71,12 +71,12 @@ final class ReplicaTable {
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
       Predicate<GroupEntry> mayStart, Predicate<GroupEntry> mayWork,
-      Supplier<StateMachine> masters) {
+      Supplier<StateMachine> placementMachines) {
     this.context = context;
     this.records = records;
     this.owner = owner;
     this.mayStart = mayStart;
-    this.masters = masters;
+    this.placementMachines = placementMachines;
     this.handover = new MachineHandover(this::of, context.environment()::post, this::need);
     this.idle = new IdleReplicas(context);
     this.queue = new LoadQueue(context);
@@ -201,7 +201,7 @@ final class ReplicaTable {
   /**
    * Present if the placement service's replica here has stopped. Other hosts are then not to blame.
    */
-  Optional<String> masterFailure() {
+  Optional<String> placementServiceFailure() {
     List<ReplicaReport> reports =
         of(GroupEntry.MASTER.name()).stream().map(LocalReplica::lastReport).toList();
     return reports.stream().findFirst()
@@ -269,7 +269,7 @@ final class ReplicaTable {
     unsettled.add(replica);
     startedAt.put(replica, context.clock().nanos());
     replica.start(records.created().get(number).incarnation(), fresh, records.entries()::level,
-        replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
+        replica.group().isMaster() ? Optional.of(placementMachines.get()) : Optional.empty());
   }
 
   /** Starts {@code replica} like {@link #need}, but a busy host only queues it. */

@@ -45,7 +45,7 @@ import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
-import io.synod.runtime.node.ReplicaLine;
+import io.synod.runtime.node.ReplicaProxy;
 import io.synod.runtime.node.io.ListenAddress;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.loop.EventLoop;
@@ -97,7 +97,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final HostClients clients;
   private final HostClient client;
   private final AllGroups groups;
-  private final ReplicaLines lines;
+  private final ReplicaProxies proxies;
   private final KnownGroups known = new KnownGroups();
   /** Each replica that runs, with the stage of its end. */
   private final Map<HostedNode, CompletableFuture<Void>> replicas = new ConcurrentHashMap<>();
@@ -136,7 +136,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           this));
       this.parts = new ReplicaParts(config, inputs, store, client.access(), loop);
       parts.certificate().offeredTo(transport);
-      this.lines = newLines();
+      this.proxies = newProxies();
       this.clients = newClients();
       this.groups = new AllGroups(this);
     } catch (RuntimeException | Error e) {
@@ -221,7 +221,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           replicas.keySet().stream().limit(3).toList(), e);
     } finally {
       try {
-        lines.close();
+        proxies.close();
         store.close();
       } finally {
         done.complete(failure);
@@ -340,12 +340,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   @Override
   public HostContext.Running start(ReplicaPlan plan) {
-    Optional<ReplicaLine> earlier = lines.unloaded(plan.copy());
-    ReplicaLine line = earlier.orElseGet(() -> lines.open(plan.group(), plan.copy()));
-    HostedNode node = new HostedNode(plan, parts, line);
+    Optional<ReplicaProxy> earlier = proxies.unloaded(plan.copy());
+    ReplicaProxy proxy = earlier.orElseGet(() -> proxies.open(plan.group(), plan.copy()));
+    HostedNode node = new HostedNode(plan, parts, proxy);
     replicas.put(node, new CompletableFuture<>());
     if (earlier.isEmpty()) {
-      node.started().thenRun(() -> lines.announce(plan.group(), line));
+      node.started().thenRun(() -> proxies.announce(plan.group(), proxy));
     }
     node.started().thenAcceptBoth(node.served(), (its, end) -> clients.ended(its.serving()));
     node.start(() -> replicas.remove(node).complete(null));
@@ -359,13 +359,13 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   @Override
   public void staysUnloaded(GroupEntry group, Copy copy) {
-    lines.openUnloaded(group, copy);
+    proxies.openUnloaded(group, copy);
   }
 
   @Override
   public void erase(long number, Runnable then) {
     parts.background().execute(() -> {
-      lines.end(number); // may run callbacks
+      proxies.end(number); // may run callbacks
       try {
         store.erase(number);
         parts.states().erased(number);
@@ -456,8 +456,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     return parts;
   }
 
-  private ReplicaLines newLines() {
-    return new ReplicaLines(new ReplicaLine.Host(parts.callbacks(), client.access(), resources(),
+  private ReplicaProxies newProxies() {
+    return new ReplicaProxies(new ReplicaProxy.Host(parts.callbacks(), client.access(), resources(),
         new AtomicLong(parts.queueBytes() / 2),
         config.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT)),
         number -> post(() -> core.load(number)), inputs.onReplica(), parts.background());
@@ -492,7 +492,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   CompletionStage<Optional<Node>> node(String group) {
     Optional<Node> idle = known.entry(group).stream()
         .flatMap(entry -> entry.layout().copies().stream())
-        .flatMap(copy -> lines.unloaded(copy).stream()).findFirst().map(ReplicaLine::handle);
+        .flatMap(copy -> proxies.unloaded(copy).stream()).findFirst().map(ReplicaProxy::handle);
     return idle.isPresent() ? CompletableFuture.completedStage(idle)
         : replica(group).thenApply(started -> started.map(HostedNode.Started::node));
   }

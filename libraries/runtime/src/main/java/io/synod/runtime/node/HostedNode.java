@@ -74,7 +74,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   private final ReplicaPlan plan;
   private final Parts parts;
-  private final ReplicaLine line;
+  private final ReplicaProxy proxy;
   private final NodeThreads threads;
   private final HostedReplica replica;
   private final HostBudget.Part budget;
@@ -89,7 +89,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private Shutdown shutdown;
   private ReplicaShare share;
   /** Null until the state is restored. */
-  private volatile StateScale scale;
+  private volatile StateSizeTracker stateSize;
   private Measurements measurements = Measurements.NONE;
   private boolean isUnloaded;
 
@@ -157,8 +157,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   /** Nothing runs before {@link #start}. */
-  public HostedNode(ReplicaPlan plan, Parts parts, ReplicaLine line) {
-    this.line = line;
+  public HostedNode(ReplicaPlan plan, Parts parts, ReplicaProxy proxy) {
+    this.proxy = proxy;
     this.plan = plan;
     this.parts = parts;
     Clock clock = new SystemClock();
@@ -247,9 +247,10 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         () -> GroupBackup.fits(config) ? replica.variant() : "",
         Optional.of(parts.client().group(plan.group().id().name())));
     node.whenRestored(() -> {
-      scale = new StateScale(parts.states(), plan.copy().number(), node);
-      line.loaded(handle);
-      started.complete(new Started(plan.group().id(), line.handle(), line.watching(node.clients()),
+      stateSize = new StateSizeTracker(parts.states(), plan.copy().number(), node);
+      proxy.loaded(handle);
+      started.complete(new Started(plan.group().id(), proxy.handle(),
+          proxy.watching(node.clients()),
           (backup, time) -> handle.holdForBackup(machine, backup, time)));
     });
   }
@@ -312,7 +313,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         + failure.map(cause -> ": " + cause).orElse(""), failure.orElse(null));
     started.completeExceptionally(stop);
     if (!isUnloaded || failure.isPresent()) {
-      line.ended(failure.map(any -> stop));
+      proxy.ended(failure.map(any -> stop));
     }
     served.complete(null);
     // A call that does not return must not run beside the next state machine of the group.
@@ -325,8 +326,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     post(running -> running.closeMachine(() -> {
       started.completeExceptionally(
           new IllegalStateException("the replica " + this + " is replaced by a new one"));
-      line.unloadIf(() -> true);
-      line.ended(Optional.empty());
+      proxy.unloadIf(() -> true);
+      proxy.ended(Optional.empty());
       served.complete(null);
       node.closeMachine();
       node.machineClosed().whenComplete((done, thrown) -> then.run());
@@ -392,13 +393,13 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   @Override
   public boolean isRestored() {
-    return scale != null;
+    return stateSize != null;
   }
 
   @Override
   public void weigh(Runnable then) {
     if (isRestored() && !node.isInUse()) {
-      scale.weigh(() -> threads.loop().post(then::run)); // after the end of that call
+      stateSize.weigh(() -> threads.loop().post(then::run)); // after the end of that call
     } else {
       then.run();
     }
@@ -406,8 +407,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   @Override
   public boolean unload(long idleSinceNanos) {
-    isUnloaded = started.isDone() && !line.wasUsedAfter(idleSinceNanos)
-        && line.unloadIf(() -> !threads.loop().hasTasks() && !node.isInUse());
+    isUnloaded = started.isDone() && !proxy.wasUsedAfter(idleSinceNanos)
+        && proxy.unloadIf(() -> !threads.loop().hasTasks() && !node.isInUse());
     if (isUnloaded) {
       stop();
     }

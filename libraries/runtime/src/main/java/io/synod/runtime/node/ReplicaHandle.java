@@ -37,131 +37,131 @@ import java.util.function.UnaryOperator;
 
 /** The {@link Node} of a replica in a host. It stays valid while the replica is unloaded. */
 final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, TimedCommands {
-  private final ReplicaLine line;
+  private final ReplicaProxy proxy;
   private final ClusterAccess group;
   private final NodeResources ofHost;
   private volatile Runnable closePort = () -> {};
 
-  ReplicaHandle(ReplicaLine line, ClusterAccess group, NodeResources ofHost) {
-    this.line = line;
+  ReplicaHandle(ReplicaProxy proxy, ClusterAccess group, NodeResources ofHost) {
+    this.proxy = proxy;
     this.group = group;
     this.ofHost = ofHost;
   }
 
-  ReplicaLine line() {
-    return line;
+  ReplicaProxy proxy() {
+    return proxy;
   }
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
-    return line.pass(command, NodeHandle::submit, LazyReplica.Refusal::ofCommand);
+    return proxy.pass(command, NodeHandle::submit, LazyReplica.Refusal::ofCommand);
   }
 
   @Override
   public List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
-    return line.ifLoaded(node -> node.submitAll(commands))
+    return proxy.ifLoaded(node -> node.submitAll(commands))
         .orElseGet(() -> Node.super.submitAll(commands));
   }
 
   @Override
   public List<CompletionStage<Outcome>> submitTimed(List<Command> commands) {
-    return line.ifLoaded(node -> node.submitTimed(commands))
+    return proxy.ifLoaded(node -> node.submitTimed(commands))
         .orElseGet(() -> commands.stream().map(command -> submit(command.bytes())).toList());
   }
 
   @Override
   public ClusterAccess asLeader(long fencingToken) {
-    return new LeaderAccess(this, command -> line.pass(command,
+    return new LeaderAccess(this, command -> proxy.pass(command,
         (node, bytes) -> node.asLeader(fencingToken).submit(bytes),
         LazyReplica.Refusal::ofCommand));
   }
 
   @Override
   public CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query) {
-    return line.pass(query, (node, bytes) -> node.read(mode, minIndex, bytes),
+    return proxy.pass(query, (node, bytes) -> node.read(mode, minIndex, bytes),
         refusal -> new ReadOutcome.Unavailable(refusal.why()));
   }
 
   @Override
   public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
-    return line.pass(new byte[0], (node, none) -> node.readLog(after, maxBytes),
+    return proxy.pass(new byte[0], (node, none) -> node.readLog(after, maxBytes),
         refusal -> new LogOutcome.Unavailable(refusal.why()));
   }
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return line.ask(Node::status);
+    return proxy.ask(Node::status);
   }
 
   @Override
   public CompletionStage<OpenWork> openWork() {
-    return line.ask(Node::openWork);
+    return proxy.ask(Node::openWork);
   }
 
   @Override
   public CompletionStage<Limits> limits() {
-    return line.ask(Node::limits);
+    return proxy.ask(Node::limits);
   }
 
   @Override
   public CompletionStage<Limits> changeLimits(UnaryOperator<Limits> change) {
-    return line.ask(node -> node.changeLimits(change));
+    return proxy.ask(node -> node.changeLimits(change));
   }
 
   @Override
   public CompletionStage<UpgradeStatus> upgradeStatus() {
-    return line.ask(Node::upgradeStatus);
+    return proxy.ask(Node::upgradeStatus);
   }
 
   @Override
   public CompletionStage<UpgradeStatus> finalizeUpgrade() {
-    return line.ask(Node::finalizeUpgrade);
+    return proxy.ask(Node::finalizeUpgrade);
   }
 
   @Override
   public CompletionStage<SnapshotInfo> snapshot() {
-    return line.ask(Node::snapshot);
+    return proxy.ask(Node::snapshot);
   }
 
   @Override
   public CompletionStage<InputStream> backup() {
-    return line.ask(Node::backup);
+    return proxy.ask(Node::backup);
   }
 
   @Override
   public CompletionStage<InputStream> forceBackup() {
-    return line.ask(Node::forceBackup);
+    return proxy.ask(Node::forceBackup);
   }
 
   @Override
   public CompletionStage<InstanceId> rebuildFrom(NodeId source) {
-    return line.ask(node -> node.rebuildFrom(source));
+    return proxy.ask(node -> node.rebuildFrom(source));
   }
 
   @Override
   public CompletionStage<StateComparison> verify() {
-    return line.ask(Node::verify);
+    return proxy.ask(Node::verify);
   }
 
   @Override
   public CompletionStage<StateComparison> acceptDifferences() {
-    return line.ask(Node::acceptDifferences);
+    return proxy.ask(Node::acceptDifferences);
   }
 
   @Override
   public CompletionStage<Optional<String>> whyNeeded(NodeId member) {
-    return line.ask(node -> node.whyNeeded(member));
+    return proxy.ask(node -> node.whyNeeded(member));
   }
 
   @Override
   public void addListener(NodeListener listener) {
     Objects.requireNonNull(listener, "listener");
-    line.tell(node -> node.addListener(listener));
+    proxy.tell(node -> node.addListener(listener));
   }
 
   @Override
   public void removeListener(NodeListener listener) {
-    line.tellIfUsed(node -> node.removeListener(listener));
+    proxy.tellIfUsed(node -> node.removeListener(listener));
   }
 
   @Override
@@ -186,17 +186,17 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, Ti
 
   @Override
   public NodeResources resources() {
-    return line.ifLoaded(Node::resources).orElse(ofHost);
+    return proxy.ifLoaded(Node::resources).orElse(ofHost);
   }
 
   @Override
   public boolean ignoresDataLimit() {
-    return line.ifLoaded(NodeHandle::ignoresDataLimit).orElse(false);
+    return proxy.ifLoaded(NodeHandle::ignoresDataLimit).orElse(false);
   }
 
   @Override
   public CompletionStage<Void> stopped() {
-    return line.stopped();
+    return proxy.stopped();
   }
 
   @Override
@@ -207,60 +207,60 @@ final class ReplicaHandle implements Node, PortOwner, StopAdvisor, DataLimit, Ti
   @Override
   public void close() {
     closePort.run();
-    line.end(Node::close);
+    proxy.end(Node::close);
   }
 
   @Override
   public void kill() {
     closePort.run();
-    line.end(Node::kill);
+    proxy.end(Node::kill);
   }
 
   @Override
   public String toString() {
-    return line.toString();
+    return proxy.toString();
   }
 
   private final class Members implements Membership {
     @Override
     public CompletionStage<MembershipStatus> status() {
-      return line.ask(node -> node.membership().status());
+      return proxy.ask(node -> node.membership().status());
     }
 
     @Override
     public CompletionStage<ChangePlan> plan(Change change) {
-      return line.ask(node -> node.membership().plan(change));
+      return proxy.ask(node -> node.membership().plan(change));
     }
 
     @Override
     public CompletionStage<ChangeOutcome> change(Change change, Consumer<String> progress) {
-      return line.ask(node -> node.membership().change(change, progress));
+      return proxy.ask(node -> node.membership().change(change, progress));
     }
 
     @Override
     public CompletionStage<ChangeOutcome> change(
         Era expected, Change change, Consumer<String> progress) {
-      return line.ask(node -> node.membership().change(expected, change, progress));
+      return proxy.ask(node -> node.membership().change(expected, change, progress));
     }
 
     @Override
     public CompletionStage<Cancellation> cancel() {
-      return line.ask(node -> node.membership().cancel());
+      return proxy.ask(node -> node.membership().cancel());
     }
 
     @Override
     public CompletionStage<Void> want(MemberGoal goal) {
-      return line.ask(node -> node.membership().want(goal));
+      return proxy.ask(node -> node.membership().want(goal));
     }
 
     @Override
     public CompletionStage<MemberGoal.Progress> goal() {
-      return line.ask(node -> node.membership().goal());
+      return proxy.ask(node -> node.membership().goal());
     }
 
     @Override
     public CompletionStage<NodeId> transferLeadership(NodeId to) {
-      return line.ask(node -> node.membership().transferLeadership(to));
+      return proxy.ask(node -> node.membership().transferLeadership(to));
     }
   }
 }

@@ -35,8 +35,8 @@ public final class MachineCalls {
   private final Timers timers;
   private final MachineRunner runner;
   private final long timeoutNanos;
-  private final ArrayDeque<Call> queries = new ArrayDeque<>(2);
-  private final ArrayDeque<Call> log = new ArrayDeque<>(2);
+  private final ArrayDeque<Call> queryQueue = new ArrayDeque<>(2);
+  private final ArrayDeque<Call> applyQueue = new ArrayDeque<>(2);
   private final List<Runnable> betweenSlices = new ArrayList<>();
   private final BacklogAge age = new BacklogAge();
   private final MachineRunner.Work work = new Work();
@@ -82,7 +82,7 @@ public final class MachineCalls {
   public void ask(Call call) {
     call.queuedNanos = clock.nanos();
     precedingLog += call.precedesLog() ? 1 : 0;
-    queries.add(call);
+    queryQueue.add(call);
     start();
   }
 
@@ -92,7 +92,7 @@ public final class MachineCalls {
         call.deadline());
     call.isOfLog = true;
     logBytes += call.bytes();
-    log.add(call);
+    applyQueue.add(call);
     start();
   }
 
@@ -183,7 +183,7 @@ public final class MachineCalls {
   }
 
   private boolean isAnyQueued() {
-    return !queries.isEmpty() || !log.isEmpty();
+    return !queryQueue.isEmpty() || !applyQueue.isEmpty();
   }
 
   /** Uses an exact timer, because a quiescent group has no rounds. */
@@ -204,7 +204,7 @@ public final class MachineCalls {
       IntStream.range(0, present.slice().size()).mapToObj(present.slice()::get)
           .filter(call -> call.isLate(now)).forEach(late::add);
     }
-    queries.removeIf(call -> call.isLate(now) && late.add(call));
+    queryQueue.removeIf(call -> call.isLate(now) && late.add(call));
     String why = late.isEmpty() ? "" : describeLag();
     for (Call call : late) {
       call.isOverdue = true;
@@ -241,7 +241,7 @@ public final class MachineCalls {
     if (isHeld()) { // so that a leader hands over without waiting for a backlog
       oldest = Math.max(oldest, MachineReports.LAG_NANOS);
     }
-    return queries.isEmpty() ? oldest : Math.max(oldest, now - queries.peek().queuedNanos);
+    return queryQueue.isEmpty() ? oldest : Math.max(oldest, now - queryQueue.peek().queuedNanos);
   }
 
   /** The method of the user that runs now. Any thread. */
@@ -268,12 +268,12 @@ public final class MachineCalls {
       Invariant.check(stage == Stopped.REQUESTED, "a slice begins at %s with %s", stage, running);
       isSliceAwaited = isLogAwaited;
       if (isLogStarved && precedingLog == 0) {
-        take(log);
-        take(queries);
+        take(applyQueue);
+        take(queryQueue);
       } else {
-        take(queries);
-        if (precedingLog == 0 || queries.isEmpty()) {
-          take(log);
+        take(queryQueue);
+        if (precedingLog == 0 || queryQueue.isEmpty()) {
+          take(applyQueue);
         }
       }
       isSliceAwaited |= isAnyQueued();
@@ -300,8 +300,8 @@ public final class MachineCalls {
 
     @Override
     public boolean mayCollect() {
-      return !isLogAwaited && queries.isEmpty() && logBytes < COLLECTED_BYTES
-          && log.stream().noneMatch(Call::isAwaited);
+      return !isLogAwaited && queryQueue.isEmpty() && logBytes < COLLECTED_BYTES
+          && applyQueue.stream().noneMatch(Call::isAwaited);
     }
 
     @Override
@@ -339,7 +339,7 @@ public final class MachineCalls {
     private void putBack(Call call) {
       isLogStarved |= call.isOfLog;
       if (!call.isOverdue) {
-        (call.isOfLog ? log : queries).addFirst(call);
+        (call.isOfLog ? applyQueue : queryQueue).addFirst(call);
       }
     }
 
@@ -354,10 +354,11 @@ public final class MachineCalls {
     }
 
     private void checkCounters() {
-      if (logBytes < 0 || log.isEmpty() && logBytes > 0) {
-        throw Invariant.broken("%s calls in the apply queue have %s bytes", log.size(), logBytes);
-      } else if (precedingLog < 0 || precedingLog > queries.size()) {
-        throw Invariant.broken("%s of %s queries precede the log", precedingLog, queries.size());
+      if (logBytes < 0 || applyQueue.isEmpty() && logBytes > 0) {
+        throw Invariant.broken("%s calls in the apply queue have %s bytes",
+            applyQueue.size(), logBytes);
+      } else if (precedingLog < 0 || precedingLog > queryQueue.size()) {
+        throw Invariant.broken("%s of %s queries precede the log", precedingLog, queryQueue.size());
       }
     }
   }

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class ReplicaLineTest {
+class ReplicaProxyTest {
   private static final int ROOM_BYTES = 1_000;
 
   private final CallbackExecutor callbacks = new CallbackExecutor("host", "host", Optional.empty());
@@ -28,13 +28,14 @@ class ReplicaLineTest {
     callbacks.close();
   }
 
-  private ReplicaLine neverLoaded(String group, long timeoutNanos) {
-    return new ReplicaLine(new GroupId(group, 1), new NodeId("n1"), () -> {}, new ReplicaLine.Host(
+  private ReplicaProxy neverLoaded(String group, long timeoutNanos) {
+    GroupId id = new GroupId(group, 1);
+    return new ReplicaProxy(id, new NodeId("n1"), () -> {}, new ReplicaProxy.Host(
         callbacks, mock(ClusterAccess.class), mock(NodeResources.class), room, timeoutNanos));
   }
 
-  private static CompletableFuture<Outcome> submit(ReplicaLine line, int bytes) {
-    return line.handle().submit(new byte[bytes]).toCompletableFuture();
+  private static CompletableFuture<Outcome> submit(ReplicaProxy proxy, int bytes) {
+    return proxy.handle().submit(new byte[bytes]).toCompletableFuture();
   }
 
   private static Reason reasonOf(CompletableFuture<Outcome> outcome) {
@@ -43,8 +44,8 @@ class ReplicaLineTest {
 
   @Test
   void theCallsThatWaitForAllReplicasOfAHostShareOneLimit() {
-    ReplicaLine first = neverLoaded("first", TimeUnit.HOURS.toNanos(1));
-    ReplicaLine second = neverLoaded("second", TimeUnit.HOURS.toNanos(1));
+    ReplicaProxy first = neverLoaded("first", TimeUnit.HOURS.toNanos(1));
+    ReplicaProxy second = neverLoaded("second", TimeUnit.HOURS.toNanos(1));
     CompletableFuture<Outcome> large = submit(first, ROOM_BYTES);
 
     assertThat(reasonOf(submit(second, 1))).isEqualTo(Reason.OVERLOADED);

@@ -6,7 +6,7 @@ import io.synod.runtime.node.monitor.MachineExtras;
 import io.synod.runtime.node.monitor.StateHeap;
 
 /** Tells the host how much heap the state of one replica needs. On the loop of that replica. */
-final class StateScale {
+final class StateSizeTracker {
   private final StateHeap.OfHost states;
   private final long number;
   private final NodeCore core;
@@ -14,7 +14,7 @@ final class StateScale {
   private InstanceId weighedAt = InstanceId.NONE;
 
   /** Begins when the state is restored; until then its host counts it as loading. */
-  StateScale(StateHeap.OfHost states, long number, LogNode node) {
+  StateSizeTracker(StateHeap.OfHost states, long number, LogNode node) {
     this.states = states;
     this.number = number;
     this.core = node.core();

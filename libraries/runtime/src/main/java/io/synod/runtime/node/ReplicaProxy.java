@@ -26,7 +26,7 @@ import java.util.function.Function;
  * Stands between an application and a replica that its host may unload. It gives the
  * {@link LazyReplica} a {@link Node}, and the stages that the application waits for. Thread-safe.
  */
-public final class ReplicaLine {
+public final class ReplicaProxy {
   private final LazyReplica<NodeHandle> replica;
   private final Host host;
   private final Node handle;
@@ -45,7 +45,7 @@ public final class ReplicaLine {
   }
 
   /** {@code load} asks the host to load the replica, and must not block. */
-  public ReplicaLine(GroupId group, NodeId id, Runnable load, Host host) {
+  public ReplicaProxy(GroupId group, NodeId id, Runnable load, Host host) {
     this.replica = new LazyReplica<>(id, load, host.shared);
     this.host = host;
     this.handle = new ReplicaHandle(this, host.client.group(group.name()), host.resources);
@@ -63,7 +63,7 @@ public final class ReplicaLine {
 
   /** Whether {@code node} is the handle of a replica that a call would have to load first. */
   public static boolean isUnloaded(Node node) {
-    return node instanceof ReplicaHandle handle && handle.line().isUnloaded();
+    return node instanceof ReplicaHandle handle && handle.proxy().isUnloaded();
   }
 
   boolean wasUsedAfter(long nanos) {
