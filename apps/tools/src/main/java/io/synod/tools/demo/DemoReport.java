@@ -96,7 +96,7 @@ final class DemoReport {
   /** Adds what ends every report. Call it once. */
   Report finish() {
     checks.put("throughput", "operations/s", Math.round(totals.done() / observed.seconds()))
-        .note("reads and writes together; a client sends one at a time, and pauses")
+        .note("of clients that send one at a time, and pause; 'synod bench' measures speed")
         .put("p50Micros", "p50 µs", Math.round(totals.median() * 1_000))
         .note("median time to an answer")
         .put("p99Micros", "p99 µs", Math.round(totals.p99() * 1_000))
