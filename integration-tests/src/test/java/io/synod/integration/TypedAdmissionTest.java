@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,28 @@ class TypedAdmissionTest {
     }
   }
 
+  /** Has a check of its own, which counts its calls. */
+  private static final class Counting extends ForwardingStateMachine {
+    private final Supplier<StateMachine> inner;
+    private final AtomicInteger checked;
+
+    Counting(Supplier<StateMachine> inner, AtomicInteger checked) {
+      this.inner = inner;
+      this.checked = checked;
+    }
+
+    @Override
+    protected StateMachine inner() {
+      return inner.get();
+    }
+
+    @Override
+    public byte[] admit(byte[] command) {
+      checked.incrementAndGet();
+      return super.admit(command);
+    }
+  }
+
   /** Returns when the node has applied one word. */
   private StateClient<Words> start(UnaryOperator<StateMachine> decorate) throws Exception {
     node = Synod.node().set("synod.node", "n1").set("synod.members", "n1@localhost:9937")
@@ -103,13 +126,7 @@ class TypedAdmissionTest {
   @Test
   void aDecoratorWithItsOwnCheckSeesEachCommand() throws Exception {
     AtomicInteger checked = new AtomicInteger();
-    StateClient<Words> client = start(typed -> new Decorator(typed) {
-      @Override
-      public byte[] admit(byte[] command) {
-        checked.incrementAndGet();
-        return super.admit(command);
-      }
-    });
+    StateClient<Words> client = start(typed -> new Counting(() -> typed, checked));
     checked.set(0);
 
     client.submit(new Add(List.of("second")));
@@ -122,18 +139,7 @@ class TypedAdmissionTest {
     AtomicInteger checked = new AtomicInteger();
     StateClient<Words> client = start(typed -> {
       Map<String, StateMachine> hidden = Map.of("inner", typed);
-      return new ForwardingStateMachine() {
-        @Override
-        protected StateMachine inner() {
-          return hidden.get("inner");
-        }
-
-        @Override
-        public byte[] admit(byte[] command) {
-          checked.incrementAndGet();
-          return super.admit(command);
-        }
-      };
+      return new Counting(() -> hidden.get("inner"), checked);
     });
     checked.set(0);
 
