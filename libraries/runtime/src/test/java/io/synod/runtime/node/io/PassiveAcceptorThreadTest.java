@@ -56,7 +56,7 @@ class PassiveAcceptorThreadTest {
   @Test
   void theThreadEndsAfterItsCurrentOperation() throws InterruptedException {
     PassiveAcceptorProxy passiveAcceptorProxy =
-        new PassiveAcceptorProxy(null, NodeId.of("d1"), context -> null, message -> { });
+        new PassiveAcceptorProxy(context(), D1.id(), context -> null, message -> { });
     PassiveAcceptorThread thread = new PassiveAcceptorThread("d1", D1, passiveAcceptorProxy, () -> {
       entered.countDown();
       try {
@@ -85,7 +85,7 @@ class PassiveAcceptorThreadTest {
   @Test
   void requestedVotesNeedSpaceUntilTheyAreDeleted() throws InterruptedException {
     PassiveAcceptorProxy passiveAcceptorProxy =
-        new PassiveAcceptorProxy(null, NodeId.of("d1"), context -> null, message -> { });
+        new PassiveAcceptorProxy(context(), D1.id(), context -> null, message -> { });
     PassiveAcceptorThread thread = new PassiveAcceptorThread("d1", D1, passiveAcceptorProxy, () -> {
       throw new StorageException("gone");
     }, 10_000, answered -> { });
