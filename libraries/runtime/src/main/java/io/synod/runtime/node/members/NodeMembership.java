@@ -52,6 +52,7 @@ public final class NodeMembership implements Membership {
   private static final long CHECK_NANOS = Duration.ofMillis(10).toNanos();
   private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long TRANSFER_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long ASK_AGAIN_NANOS = TRANSFER_NANOS / 5;
 
   /** Runs a question on the loop. */
   public interface LoopCaller {
@@ -348,21 +349,29 @@ public final class NodeMembership implements Membership {
                 + " the leadership; ask one of " + leaders));
       } else {
         core.leadership().request(to);
-        awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS);
+        awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS, services.clock.nanos());
       }
     });
   }
 
-  private void awaitLeader(LoopQuery<NodeId> query, NodeId to, long deadline) {
+  /**
+   * Repeats the request, because an election ranks a member that has just become a candidate after
+   * the present leader.
+   */
+  private void awaitLeader(LoopQuery<NodeId> query, NodeId to, long deadline, long askedNanos) {
+    long now = services.clock.nanos();
     Optional<NodeId> leader = core.report().status().leader();
     if (leader.equals(Optional.of(to))) {
       query.answer(to);
-    } else if (services.clock.nanos() - deadline >= 0) {
+    } else if (now - deadline >= 0) {
       query.refuse(new IllegalStateException(to + " does not lead after "
           + TRANSFER_NANOS / 1_000_000_000 + " s; the leader is "
           + leader.map(NodeId::name).orElse("unknown") + ". Is " + to + " up?"));
+    } else if (now - askedNanos >= ASK_AGAIN_NANOS) {
+      core.leadership().request(to);
+      awaitLeader(query, to, deadline, now);
     } else {
-      services.timers.after(CHECK_NANOS, () -> awaitLeader(query, to, deadline));
+      services.timers.after(CHECK_NANOS, () -> awaitLeader(query, to, deadline, askedNanos));
     }
   }
 }
