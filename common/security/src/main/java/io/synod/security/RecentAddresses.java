@@ -2,6 +2,7 @@ package io.synod.security;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,13 +28,14 @@ public final class RecentAddresses {
 
   /** The name service; blocks. */
   public interface Service {
-    List<InetAddress> addressesOf(String host) throws UnknownHostException;
+    List<InetSocketAddress> addressesOf(String host) throws UnknownHostException;
   }
 
   private RecentAddresses() {}
 
   /** Looks up {@code host} with {@code service}, whose answers the JDK caches. */
-  public static List<InetAddress> of(String host, Service service) throws UnknownHostException {
+  public static List<InetSocketAddress> of(String host, Service service)
+      throws UnknownHostException {
     return of(host, service, Path.of("/etc/hosts"), System.nanoTime());
   }
 
@@ -41,14 +43,15 @@ public final class RecentAddresses {
    * musl finds a name in the hosts file only as it is written there, and asks DNS for any other
    * spelling. So for a name in that file, another spelling may only confirm what the file says.
    */
-  static List<InetAddress> of(String host, Service service, Path hostsFile, long nanos)
+  static List<InetSocketAddress> of(String host, Service service, Path hostsFile, long nanos)
       throws UnknownHostException {
     Set<InetAddress> listed = listedIn(hostsFile, host);
     String varied = spelling(host, nanos);
     for (String name : listed.isEmpty() ? List.of(varied) : List.of(host, varied)) {
       try {
-        List<InetAddress> found = service.addressesOf(name);
-        if (listed.isEmpty() || listed.containsAll(found)) {
+        List<InetSocketAddress> found = service.addressesOf(name);
+        if (listed.isEmpty()
+            || found.stream().map(InetSocketAddress::getAddress).allMatch(listed::contains)) {
           return found;
         }
       } catch (UnknownHostException e) {

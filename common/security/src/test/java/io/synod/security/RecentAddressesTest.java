@@ -3,7 +3,7 @@ package io.synod.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +39,8 @@ class RecentAddressesTest {
       if (address == null) {
         throw new UnknownHostException(name);
       }
-      return List.of(InetAddress.getByName(address));
-    }, hosts, TimeUnit.SECONDS.toNanos(2)).stream().map(InetAddress::getHostAddress).toList();
+      return List.of(new InetSocketAddress(address, 1));
+    }, hosts, TimeUnit.SECONDS.toNanos(2)).stream().map(InetSocketAddress::getHostString).toList();
   }
 
   @Test

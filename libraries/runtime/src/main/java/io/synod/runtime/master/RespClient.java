@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -67,12 +68,13 @@ public final class RespClient implements AutoCloseable {
 
   /** A name may have several addresses, and the server need not listen on all of them. */
   private static Socket connect(PeerAddress server, int millis) throws IOException {
-    List<InetAddress> addresses =
-        RecentAddresses.of(server.host(), host -> List.of(InetAddress.getAllByName(host)));
+    List<InetSocketAddress> addresses = RecentAddresses.of(server.host(),
+        host -> Stream.of(InetAddress.getAllByName(host))
+            .map(each -> new InetSocketAddress(each, server.port())).toList());
     for (int i = 0; ; i++) {
       Socket socket = new Socket();
       try {
-        socket.connect(new InetSocketAddress(addresses.get(i), server.port()), millis);
+        socket.connect(addresses.get(i), millis);
         return socket;
       } catch (IOException e) {
         socket.close();

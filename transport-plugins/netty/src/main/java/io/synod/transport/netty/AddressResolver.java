@@ -94,10 +94,8 @@ final class AddressResolver implements AutoCloseable {
   }
 
   private List<InetSocketAddress> current(PeerAddress address) throws UnknownHostException {
-    return RecentAddresses.of(address.host(),
-            host -> names.addressesOf(new PeerAddress(host, address.port())).stream()
-                .map(InetSocketAddress::getAddress).toList())
-        .stream().map(each -> new InetSocketAddress(each, address.port())).toList();
+    return RecentAddresses.of(
+        address.host(), host -> names.addressesOf(new PeerAddress(host, address.port())));
   }
 
   @Override
