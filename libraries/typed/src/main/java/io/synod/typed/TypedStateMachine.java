@@ -322,10 +322,14 @@ public final class TypedStateMachine<S> implements StateMachine {
             .or(() -> guards.dueNote(now.number(), cluster)).map(Note::encode);
   }
 
-  /** A new or restored state must not run its first commands by the rules of an old version. */
+  /**
+   * A new or restored state must not run its first commands by the rules of an old version. And
+   * the first command must follow the layout, or another release could drop it unnoticed.
+   */
   @Override
   public boolean awaitsNotes(Cluster cluster) {
-    return release.expectsActivation(now, cluster) && !guards.holdBackVersion();
+    return now.number() == 0 && activation.agreement().isEmpty()
+        || release.expectsActivation(now, cluster) && !guards.holdBackVersion();
   }
 
   @Override

@@ -108,6 +108,17 @@ class OwnReleaseTest {
   }
 
   @Test
+  void aNewLogWaitsForTheLayout() {
+    start("n1", ONE);
+    start("n2", ONE);
+    assertThat(log.waitsAt("n1") && log.waitsAt("n2")).isTrue();
+
+    log.settle();
+
+    assertThat(log.waitsAt("n1") || log.waitsAt("n2")).isFalse();
+  }
+
+  @Test
   void aNewLogWaitsForTheVersionThatAllRun() {
     Replica<Shop> first = start("n1", TWO);
     assertThat(settled(first)).isEqualTo(1);
@@ -136,8 +147,8 @@ class OwnReleaseTest {
   void aVersionThatIsAnnouncedManuallyStaysInactive() {
     log.members("n1");
     Replica<Shop> only = start("n1", TWO.announcedManually().add(9, Last.class));
-    assertThat(log.waitsAt("n1")).isFalse();
     assertThat(settled(only)).isEqualTo(1);
+    assertThat(log.waitsAt("n1")).isFalse();
 
     log.announce("n1", "n1");
 
