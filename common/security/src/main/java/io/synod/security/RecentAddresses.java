@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * The addresses of a host name as of a few seconds ago. Any thread; blocks.
@@ -25,6 +26,8 @@ public final class RecentAddresses {
   private static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long SHORTEST_TURN_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final int VARIED_LETTERS = 8;
+  /** The JDK would look up anything else as a name. */
+  private static final Pattern NUMERIC = Pattern.compile("\\d+(\\.\\d+){3}|[\\p{XDigit}]*:.*");
 
   /** The name service; blocks. */
   public interface Service {
@@ -66,7 +69,8 @@ public final class RecentAddresses {
     try {
       for (String line : Files.readAllLines(hostsFile, StandardCharsets.ISO_8859_1)) {
         List<String> words = List.of(line.split("#", 2)[0].strip().split("\\s+"));
-        if (words.stream().skip(1).anyMatch(host::equalsIgnoreCase)) {
+        if (words.stream().skip(1).anyMatch(host::equalsIgnoreCase)
+            && NUMERIC.matcher(words.get(0)).matches()) {
           listed.add(InetAddress.getByName(words.get(0)));
         }
       }

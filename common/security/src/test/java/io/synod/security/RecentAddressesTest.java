@@ -66,7 +66,8 @@ class RecentAddressesTest {
   }
 
   @ParameterizedTest
-  @CsvSource(value = {"none", "'# 127.0.0.11 db.test'", "127.0.0.11 db.tests"}, nullValues = "none")
+  @CsvSource(value = {"none", "'# 127.0.0.11 db.test'", "127.0.0.11 db.tests",
+      "localhost db.test"}, nullValues = "none")
   void aNameOfDnsPassesByTheCache(String hostsFile) throws IOException {
     assertThat(recent(hostsFile, FIRST, OF_DNS)).containsExactly(OF_DNS);
   }
