@@ -18,7 +18,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.rules.Suspension;
-import java.time.Duration;
+
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,8 +41,8 @@ public final class Activity {
   /** A member that has reported without voting is tried again within this time. */
   private static final long RETURN_NANOS = Durations.SELDOM;
 
-  /** A restart takes the state machine about as long as its calls since the last one, or less. */
-  private static final long QUICK_MACHINE_NANOS = Duration.ofMillis(250).toNanos();
+  /** Restarts then take at most this part of the time. */
+  private static final int IDLE_TIME_PER_RESTART = 20;
 
   /** How often the node has a round. */
   public enum Pace {
@@ -158,8 +158,12 @@ public final class Activity {
         && replication.time().untilDeadline().isEmpty() && replication.calls().isIdle();
   }
 
-  public boolean wouldRestartQuickly() {
-    return replication.calls().workedNanos() < QUICK_MACHINE_NANOS;
+  /**
+   * Whether it has been idle for much longer than a restart would take. The state machine needs for
+   * that about as long as for its calls since the last one, or less.
+   */
+  public boolean isWorthRestarting() {
+    return (now() - workedAt) / IDLE_TIME_PER_RESTART >= replication.calls().workedNanos();
   }
 
   public boolean isAsleep() {

@@ -391,7 +391,7 @@ public final class HostedReplica implements MessageHandler {
     List<NodeId> missed =
         List.copyOf(group.layout().hosts().stream().filter(host.liveness()::isDown).toList());
     boolean mayStop = reported.resting() && reported.health().equals(Health.GOOD)
-        && activity.couldRestart() && (terms.slow() || activity.wouldRestartQuickly())
+        && activity.couldRestart() && (terms.slow() || activity.isWorthRestarting())
         && mayWaitWithRounds() && !group.usesMaster() && group.shape().resolved().isPresent()
         && (missed.isEmpty() ? isIntroduced() : terms.missingHosts() && hasMetAllBut(missed));
     return Optional.of(new Unloaded(group.version(), log.decided(), log.leading(), missed))

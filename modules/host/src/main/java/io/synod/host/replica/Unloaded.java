@@ -24,7 +24,7 @@ public record Unloaded(long version, InstanceId decided, boolean led, List<NodeI
   /**
    * Which replicas may be unloaded, besides the usual ones.
    *
-   * @param slow also one whose state is slow to restore
+   * @param slow also one that has not been idle for long, given the time to restore its state
    * @param missingHosts also one whose group has a host that is down
    */
   public record Terms(boolean slow, boolean missingHosts) {

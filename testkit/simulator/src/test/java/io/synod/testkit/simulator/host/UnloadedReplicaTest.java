@@ -11,6 +11,7 @@ import io.synod.host.StateRoom;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.fault.PartitionPattern;
 import io.synod.testkit.simulator.network.LinkSet;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +167,20 @@ class UnloadedReplicaTest {
     hosts.run(2 * UNLOADING_SECONDS);
     assertThat(Set.copyOf(hosts.group().unloaded().values())).hasSize(1);
     assertThat(hosts.finish()).isEmpty();
+  }
+
+  @Test
+  void aSlowStateMachineOnlyDelaysTheUnloading() {
+    idleGroup(0);
+    load(0);
+    hosts.run(2);
+    hosts.host(0).speed().onlyCommandsTake(2 * EventSimulator.SECOND);
+    hosts.group().submitterAt(hosts.host(0).name()).orElseThrow().submitAny(outcome -> {});
+    hosts.run(UNLOADING_SECONDS);
+    assertThat(hosts.group().unloaded()).doesNotContainKey(numberAt(0));
+
+    hosts.run(120);
+    assertThat(hosts.group().unloaded()).hasSize(3);
   }
 
   @Test
