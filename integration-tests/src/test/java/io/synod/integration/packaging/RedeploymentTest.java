@@ -47,15 +47,33 @@ class RedeploymentTest {
     }
   }
 
-  private static WeakReference<ClassLoader> deploy(Path data) throws Exception {
+  /** Has only a node, which needs no thread of the JDK. */
+  public static final class OnlyNode implements Callable<Object> {
+    private final Path data;
+
+    public OnlyNode(Path data) {
+      this.data = data;
+    }
+
+    @Override
+    public Object call() throws Exception {
+      try (Node node = Synod.node().stateMachine(new Counter()).set("synod.node", "n1")
+          .set("synod.members", "n1@" + FreePorts.HOST + ":" + FreePorts.one())
+          .set("synod.data", data.toString()).start()) {
+        return node.submit(new byte[Long.BYTES]).toCompletableFuture().get().toString();
+      }
+    }
+  }
+
+  private static WeakReference<ClassLoader> deploy(Class<?> type, String data) throws Exception {
     List<URL> jars = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       jars.add(Path.of(entry).toUri().toURL());
     }
     try (URLClassLoader loader =
         new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      Callable<?> application = (Callable<?>) loader.loadClass(Application.class.getName())
-          .getConstructor(Path.class).newInstance(data);
+      Callable<?> application = (Callable<?>) loader.loadClass(type.getName())
+          .getConstructor(Path.class).newInstance(Path.of(data));
       assertThat(application.call()).asString().startsWith("Applied");
       return new WeakReference<>(loader);
     }
@@ -63,13 +81,14 @@ class RedeploymentTest {
 
   /** Runs in a JVM that clears soft references at once. */
   public static void main(String[] arguments) throws Exception {
-    // Threads that the JDK starts once keep the first loader. The last stays until the next start.
-    deploy(Path.of("first"));
-    WeakReference<ClassLoader> loader = deploy(Path.of("second"));
-    deploy(Path.of("third"));
+    // Threads that the JDK starts once keep a loader. The last one stays until the next start.
+    WeakReference<ClassLoader> plain = deploy(OnlyNode.class, "plain");
+    deploy(Application.class, "first");
+    WeakReference<ClassLoader> loader = deploy(Application.class, "second");
+    deploy(Application.class, "third");
     await().atMost(Duration.ofSeconds(30)).until(() -> {
       System.gc();
-      return loader.get() == null;
+      return plain.get() == null && loader.get() == null;
     });
   }
 

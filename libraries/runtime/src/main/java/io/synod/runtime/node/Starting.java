@@ -4,7 +4,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.security.SafeLog;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A node that votes and listens, while its state machine may still restore or replay. */
 public final class Starting<N> {
@@ -41,15 +43,31 @@ public final class Starting<N> {
    */
   public N awaitReplayIfPossible() throws StorageException, TransportException {
     BeanCreation creation = BeanCreation.ofThisThread();
+    CompletableFuture<?> over = CompletableFuture.anyOf(replayed, shutdown.done());
     for (int blocked = 0; blocked < LOOKS; blocked = creation.blocks(machine) ? blocked + 1 : 0) {
-      CompletableFuture.anyOf(replayed, shutdown.done())
-          .completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS).join();
-      if (replayed.isDone() || shutdown.done().isDone()) {
+      if (endsSoon(over)) {
         return awaitReplay();
       }
     }
     LOG.info("{} waits for a bean that needs the node, so the node is given out before its state"
         + " machine has applied the journal. Requests wait for that", machine.getName());
     return node;
+  }
+
+  /** Not with the JDK's timer, whose thread would keep the class loader of the caller for good. */
+  private static boolean endsSoon(CompletableFuture<?> over) {
+    boolean interrupted = Thread.interrupted();
+    try {
+      over.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } catch (ExecutionException | TimeoutException e) {
+      return over.isDone();
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return over.isDone();
   }
 }
