@@ -27,12 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RedeploymentTest {
   /** Has a node with an admin port, and a client. */
-  public static final class Application implements Callable<Object> {
-    private final Path data;
-
-    public Application(Path data) {
-      this.data = data;
-    }
+  public record Application(Path data) implements Callable<Object> {
 
     @Override
     public Object call() throws Exception {
@@ -48,12 +43,7 @@ class RedeploymentTest {
   }
 
   /** Has only a node, which needs no thread of the JDK. */
-  public static final class OnlyNode implements Callable<Object> {
-    private final Path data;
-
-    public OnlyNode(Path data) {
-      this.data = data;
-    }
+  public record OnlyNode(Path data) implements Callable<Object> {
 
     @Override
     public Object call() throws Exception {

@@ -41,7 +41,7 @@ public final class Activity {
   /** A member that has reported without voting is tried again within this time. */
   private static final long RETURN_NANOS = Durations.SELDOM;
 
-  /** Restarts then take at most this part of the time. */
+  /** So a replica that is unloaded again and again spends at most 5 % of its time in restarts. */
   private static final int IDLE_TIME_PER_RESTART = 20;
 
   /** How often the node has a round. */
