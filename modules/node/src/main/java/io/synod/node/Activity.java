@@ -18,7 +18,6 @@ import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.rules.Suspension;
-
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
