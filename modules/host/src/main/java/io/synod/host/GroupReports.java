@@ -2,7 +2,7 @@ package io.synod.host;
 
 import io.synod.api.host.GroupStatus;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
+
 import io.synod.api.node.Health;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
@@ -124,7 +124,7 @@ final class GroupReports {
     Predicate<Copy> works = copy -> report.apply(copy).health().isReady();
     return group.layout().all().stream()
         .filter(copy -> report.apply(copy).state() == ReplicaReport.State.LEADING)
-        .anyMatch(leader -> group.shape().roles().contains(Role.AUXILIARY) ? works.test(leader)
+        .anyMatch(leader -> group.shape().hasAuxiliaries() ? works.test(leader)
             : judge.dependsOn(group, leader, works));
   }
 

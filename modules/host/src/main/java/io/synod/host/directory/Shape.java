@@ -87,6 +87,12 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
         || passives.stream().anyMatch(seat -> Seat.parse(seat).site().isPresent());
   }
 
+  /** Whether a replica is an auxiliary, or a passive acceptor is one, such as a witness. */
+  public boolean hasAuxiliaries() {
+    return roles.contains(Role.AUXILIARY)
+        || passives.stream().anyMatch(seat -> Seat.parse(seat).role() == Role.AUXILIARY);
+  }
+
   /** What was asked for: without the variant's keys, and without the zones that were chosen. */
   public Shape unresolved() {
     return new Shape(variant, roles, passives, mastered);
