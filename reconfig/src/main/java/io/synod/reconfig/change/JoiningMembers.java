@@ -189,6 +189,11 @@ final class JoiningMembers {
         .flatMap(ReplicaComparison.Round::objection);
   }
 
+  /** Whether the differences that are known without a new comparison speak against the change. */
+  boolean areSuspect() {
+    return kind.asksMembers() && comparison.objection(wanted, newcomers()).isPresent();
+  }
+
   /**
    * Begins to compare the replicas that get a vote; true when nothing speaks against them. A vote
    * that automation gives back replaces no replica, and must not wait for a hash.

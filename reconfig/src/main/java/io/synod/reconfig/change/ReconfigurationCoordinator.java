@@ -463,7 +463,9 @@ public final class ReconfigurationCoordinator {
     List<NodeId> staying = others.stream()
         .filter(m -> m.role().leads() && wanted.mayLead(m.id()) && !tracker.isWithoutVote(m))
         .map(Member::id).filter(configurations.activeConfiguration()::mayLead).toList();
-    boolean handsOver = leaves || untried && rules().node().fixedLeader().isEmpty();
+    // The successor would refuse the change too, and a goal would try it at each leader in turn.
+    boolean handsOver = (leaves || untried && rules().node().fixedLeader().isEmpty())
+        && (!change.joiningMembers.areSuspect() || change.joiningMembers.areCompared());
     Optional<NodeId> successor = handsOver
         && !rules().tolerance(change.before).dependsOn(self, leader::answers)
         ? node.handover().toOneOf(

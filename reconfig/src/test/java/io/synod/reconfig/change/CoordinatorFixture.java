@@ -53,6 +53,7 @@ abstract class CoordinatorFixture {
   final List<ChangeOutcome> outcomes = new ArrayList<>();
   Ballot ballot = new Ballot(1, N1, 0);
   final List<NodeId> leftBehind = new ArrayList<>();
+  final Coordinators.Compared compared = new Coordinators.Compared();
   Map<NodeId, PeerAddress> addresses;
   ActiveConfiguration tracker;
   ReconfigurationCoordinator reconfiguration;
@@ -82,7 +83,7 @@ abstract class CoordinatorFixture {
                     ? configuration.quorum("majority") : configuration),
             configurations, null, null, BallotOnly.of(() -> ballot), election, broadcast, null,
             null),
-        tracker, leftBehind::contains);
+        tracker, leftBehind::contains, compared);
   }
 
   void change(Configuration wanted) {

@@ -26,11 +26,11 @@ final class Coordinators {
 
   static ReconfigurationCoordinator of(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker) {
-    return of(context, layers, tracker, id -> false);
+    return of(context, layers, tracker, id -> false, new Compared());
   }
 
   static ReconfigurationCoordinator of(NodeContext context, ProtocolStack layers,
-      ActiveConfiguration tracker, Predicate<NodeId> leftBehind) {
+      ActiveConfiguration tracker, Predicate<NodeId> leftBehind, Compared compared) {
     ConfigurationRules rules = new ConfigurationRules(
         layers.quorums(), NodeTraits.of(Map.of(), context.settings()).running(layers));
     Formats formats = Formats.ofPeers((peer, feature) -> true);
@@ -40,18 +40,22 @@ final class Coordinators {
           Optional<NodeId> best = staying.stream().max(Comparator.comparing(tracker::decided));
           best.ifPresent(layers.election()::transferTo);
           return best;
-        }, new AllAlike(), id -> Optional.empty()), formats);
+        }, compared, id -> Optional.empty()), formats);
   }
 
-  private static final class AllAlike implements ReplicaComparison, ReplicaComparison.Round {
+  /** All replicas are alike, unless a test says otherwise. */
+  static final class Compared implements ReplicaComparison, ReplicaComparison.Round {
+    Optional<String> earlier = Optional.empty();
+    Optional<String> now = Optional.empty();
+
     @Override
     public Optional<String> objection(Configuration wanted, List<NodeId> newcomers) {
-      return Optional.empty();
+      return earlier;
     }
 
     @Override
     public Optional<String> objection() {
-      return Optional.empty();
+      return now;
     }
 
     @Override

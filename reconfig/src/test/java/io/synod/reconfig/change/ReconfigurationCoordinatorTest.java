@@ -128,6 +128,28 @@ class ReconfigurationCoordinatorTest extends CoordinatorFixture {
   }
 
   @Test
+  void aLeaderDoesNotLeaveForAChangeThatAKnownDifferenceForbids() {
+    compared.earlier = Optional.of("n3 differed");
+    compared.now = Optional.of("n3 differs");
+
+    change(LayerHarness.members("n2", "n3"));
+    harness.advance(200);
+
+    assertThat(refusal()).isEqualTo("n3 differs; nothing was changed");
+    assertThat(election.preferred()).isEmpty();
+  }
+
+  @Test
+  void aLeaderLeavesIfTheKnownDifferenceIsRepaired() {
+    compared.earlier = Optional.of("n3 differed");
+
+    change(LayerHarness.members("n2", "n3"));
+
+    assertThat(outcomes).singleElement().isInstanceOf(ChangeOutcome.NotLeader.class);
+    assertThat(broadcast.changes()).as("nothing was proposed").isEmpty();
+  }
+
+  @Test
   void aRepeatedRequestWaitsForTheDecidedEra() {
     configurations.decided(
         new Reconfigure(Era.ZERO, LayerHarness.members("n1", "n2", "n3")).encode());
