@@ -74,9 +74,10 @@ final class Risks {
     List<NodeId> returning = away.stream()
         .filter(id -> active.acceptors().contains(id) || Suspension.of(active, id)).toList();
     String names = MemberText.names(returning);
+    String advice = returning.size() == 1 ? " votes again. Start " + names + " if it does not run"
+        : " vote again. Start those that do not run";
     return warning("new writes are on one disk only, that of " + storing.get(0)
-        + (returning.isEmpty() ? ", because learners do not vote"
-            : ", until " + names + " votes again. Start " + names + " if it does not run"),
+        + (returning.isEmpty() ? ", because learners do not vote" : ", until " + names + advice),
         "new writes are on more than one disk again");
   }
 
