@@ -3,10 +3,9 @@ package io.synod.runtime.node;
 import io.synod.api.effect.Timers;
 import io.synod.node.NodeCore;
 import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.Waits;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Prepares an orderly stop: refuses new commands, hands the leadership over, and lets the open
@@ -33,13 +32,8 @@ final class Farewell {
 
   /** Blocks until that is {@code done} or has taken too long. */
   static void await(CompletableFuture<?> done) {
-    try {
-      done.get(COMMANDS_NANOS, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      return; // the stop answers those who still wait
-    }
+    // The stop answers those who still wait.
+    Waits.endsWithin(done, TimeUnit.NANOSECONDS.toMillis(COMMANDS_NANOS));
   }
 
   /** Any thread. The result does not complete if the node has stopped before. */

@@ -2,11 +2,9 @@ package io.synod.runtime.node;
 
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
+import io.synod.runtime.node.loop.Waits;
 import io.synod.security.SafeLog;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A node that votes and listens, while its state machine may still restore or replay. */
 public final class Starting<N> {
@@ -54,20 +52,13 @@ public final class Starting<N> {
     return node;
   }
 
-  /** Not with the JDK's timer, whose thread would keep the class loader of the caller for good. */
+  /** An interrupt does not shorten the wait, or the caller would spin. */
   private static boolean endsSoon(CompletableFuture<?> over) {
     boolean interrupted = Thread.interrupted();
-    try {
-      over.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      interrupted = true;
-    } catch (ExecutionException | TimeoutException e) {
-      return over.isDone();
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+    boolean ends = Waits.endsWithin(over, LOOK_MILLIS);
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
-    return over.isDone();
+    return ends;
   }
 }

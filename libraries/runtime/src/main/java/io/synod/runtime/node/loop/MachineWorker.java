@@ -13,10 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
@@ -109,25 +107,13 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
   public void await() {
     handOver(Runnable::run); // the outlet may need the thread that waits here
     if (running != null) {
-      while (!loop.isStopping() && !returns(running.returned, LOOK_MILLIS)) {
+      while (!loop.isStopping() && !Waits.endsWithin(running.returned, LOOK_MILLIS)) {
         EventLoop.forgetInterrupt();
       }
       if (loop.isStopping()) {
         throw new CancellationException();
       }
       running.run();
-    }
-  }
-
-  private static boolean returns(CompletableFuture<Void> call, long millis) {
-    try {
-      call.get(millis, TimeUnit.MILLISECONDS);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    } catch (ExecutionException | TimeoutException e) {
-      return false;
     }
   }
 
@@ -150,8 +136,8 @@ public final class MachineWorker implements MachineRunner, Watchdog.Work {
       LOG.error("[{}] close() does not wait for the state machine: it has called System.exit(),"
           + " which in turn waits for close(). Nothing that was acknowledged is lost. Let the state"
           + " machine throw an exception instead", name, new Watchdog.Stack(busy));
-    } else if (!isIdle && !returns(made, LAST_CALL_MILLIS) && !running.returned.isDone()
-        || !returns(made, 3 * LAST_CALL_MILLIS)) {
+    } else if (!isIdle && !Waits.endsWithin(made, LAST_CALL_MILLIS) && !running.returned.isDone()
+        || !Waits.endsWithin(made, 3 * LAST_CALL_MILLIS)) {
       LOG.warn("[{}] stops although its state machine has not returned. {}Nothing that was"
           + " acknowledged is lost. End this process before you start the node again", name,
           doing.get(),
