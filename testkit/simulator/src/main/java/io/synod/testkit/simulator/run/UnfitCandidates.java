@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.run;
 import io.synod.api.format.Feature;
 import io.synod.api.membership.MemberGoal;
 import io.synod.api.membership.Seat;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.goal.Roster;
@@ -112,11 +113,23 @@ final class UnfitCandidates {
         run.faults().release(node);
         service.runFor(UP);
       }
-      if (withRole(Role.ACCEPTOR).contains(node)) {
+      if (withRole(Role.ACCEPTOR).contains(node) && !awaitsSpareOfItsSite(node)) {
         findings.violated("GoalReplacesUnfit", node.id() + " has crashed " + CRASHES + " times,"
             + " each within a second of its start", "it is still an acceptor beside spares");
       }
     });
+  }
+
+  /** A goal takes no spare that would make the loss of a site fatal. Its leader must say so. */
+  private boolean awaitsSpareOfItsSite(SimulatedNode node) {
+    return withRole(Role.LEARNER).stream().noneMatch(spare -> siteOf(spare).equals(siteOf(node)))
+        && run.nodes().stream().filter(SimulatedNode::leading)
+            .flatMap(leader -> leader.process().warning().stream())
+            .anyMatch(warning -> warning.contains("does not stand for " + node.id()));
+  }
+
+  private Optional<String> siteOf(SimulatedNode node) {
+    return run.eras().active().member(node.id()).flatMap(Member::site);
   }
 
   /** Only their hashes differ, so that the oracles of the clients keep their meaning. */

@@ -87,6 +87,12 @@ record TrustedStatus(Site site) {
     return !ModuleSwaps.areIn(site.run().variant());
   }
 
+  /** Whether the service does not depend on that, after the loss of {@code failed}. */
+  private boolean canKnowWithout(List<NodeId> failed) {
+    return readsOnce() || VariantTraits.of(site.run().variant()).tolerance(site.console().active())
+        .survives(new TreeSet<>(failed));
+  }
+
   private static String without(List<NodeId> failed) {
     return failed.isEmpty() ? "" : " besides " + failed;
   }
@@ -168,15 +174,14 @@ record TrustedStatus(Site site) {
     } else if (word == 1) {
       String step = asked.id() + " is asked whether " + other.id() + " may stop" + without(failed);
       if (new Handovers(site).whyNeeded(asked, other, step).isEmpty()) {
-        Configuration active = site.console().active();
+        boolean canKnow = canKnowWithout(failed);
         stop(List.of(other.id()));
-        if (readsOnce() || VariantTraits.of(site.run().variant()).tolerance(active)
-            .survives(new TreeSet<>(failed))) {
+        if (canKnow) {
           site.console().requireService(site.manyCommands(), "ToleratesWhatItSays",
               step + ", and it agrees");
         }
       }
-    } else {
+    } else if (canKnowWithout(failed)) {
       PlannedChanges changes = new PlannedChanges(site);
       Configuration active = site.console().active();
       List<Seat> seats = active.members().stream()
