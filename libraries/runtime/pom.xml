@@ -14,6 +14,7 @@
   <description>Assembles and runs nodes and hosts. Applications depend on the artifact synod instead.</description>
   <properties>
     <module.name>io.synod.runtime</module.name>
+    <test.forks>${test.forks.long}</test.forks>
     <!-- The agent extends the boot class path, which makes a JVM that shares classes print a warning. -->
     <test.agent>"-javaagent:${org.mockito:mockito-core:jar}" -Xshare:off</test.agent>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
