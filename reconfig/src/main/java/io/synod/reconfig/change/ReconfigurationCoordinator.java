@@ -464,8 +464,11 @@ public final class ReconfigurationCoordinator {
         .filter(m -> m.role().leads() && wanted.mayLead(m.id()) && !tracker.isWithoutVote(m))
         .map(Member::id).filter(configurations.activeConfiguration()::mayLead).toList();
     // The successor would refuse the change too, and a goal would try it at each leader in turn.
-    boolean handsOver = (leaves || untried && rules().node().fixedLeader().isEmpty())
-        && (!change.joiningMembers.areSuspect() || change.joiningMembers.areCompared());
+    if (leaves && change.joiningMembers.areSuspect() && !change.joiningMembers.areCompared()) {
+      awaitComparison(change);
+      return;
+    }
+    boolean handsOver = leaves || untried && rules().node().fixedLeader().isEmpty();
     Optional<NodeId> successor = handsOver
         && !rules().tolerance(change.before).dependsOn(self, leader::answers)
         ? node.handover().toOneOf(
@@ -478,7 +481,13 @@ public final class ReconfigurationCoordinator {
           self + " cannot try its own new address: send this request to " + others.get(0).id()));
     } else if (change.joiningMembers.areCompared()) {
       prepareAuthority(change);
-    } else if (change.overdue()) {
+    } else {
+      awaitComparison(change);
+    }
+  }
+
+  private void awaitComparison(Change change) {
+    if (change.overdue()) {
       end(change, unavailable("not in time: " + COMPARING));
     } else {
       change.doing = COMPARING;
