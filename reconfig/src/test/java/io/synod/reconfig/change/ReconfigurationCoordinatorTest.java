@@ -9,9 +9,11 @@ import static io.synod.testkit.fake.LayerHarness.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
+import io.synod.api.format.Formats;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
+import io.synod.api.message.LinkMessage.Echo;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -19,6 +21,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.plugin.Settings;
+import io.synod.peers.liveness.LinkWatch;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.testkit.fake.LayerHarness;
@@ -115,6 +118,21 @@ class ReconfigurationCoordinatorTest extends CoordinatorFixture {
     change(new Configuration(THREE.members(), "majority"));
     harness.advance(1_000);
     assertThat(refusal()).contains("only [n1] answer, which is no quorum");
+  }
+
+  @Test
+  void aMemberThatOnlyItsHostVouchesForMustAnswerBeforeAChangeNeedsIt() {
+    LinkWatch links = LinkWatch.ofNode(context);
+    links.start(context, Formats.ofPeers((peer, feature) -> true));
+    tracker.detector().records().vouchedBy(N2::equals);
+    long askedAt = context.clock().nanos();
+
+    change(LayerHarness.members("n1", "n2"));
+    assertThat(broadcast.changes()).as("its host may have just failed").isEmpty();
+    links.onMessage(N2, new Echo(askedAt));
+    harness.advance(100);
+
+    assertThat(broadcast.changes()).hasSize(1);
   }
 
   @Test
