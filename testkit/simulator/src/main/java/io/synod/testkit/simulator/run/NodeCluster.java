@@ -74,6 +74,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** A cluster of nodes that replicate a log, with its clients, its oracles and its phases. */
 public final class NodeCluster implements Subject {
@@ -455,6 +456,9 @@ public final class NodeCluster implements Subject {
   /** Checks a phase without faults and requests, in which nothing may change. */
   private void calm() {
     networkFaults.calm();
+    // A change that is still under way may remove the leader.
+    runWhile(() -> reconfigurer.members().stream()
+        .anyMatch(node -> node.up() && node.process().membershipStatus().change().isPresent()));
     // Pending operations at passive acceptors are complete by now.
     simulator.runUntil(simulator.now() + CALM / 2 + passives.timeLimit());
     observer.calm();
@@ -462,8 +466,13 @@ public final class NodeCluster implements Subject {
     simulator.runUntil(simulator.now() + CALM);
     // The leader may just be yielding to a preferred member.
     boolean mayYield = !LeaderPreference.names(variant.settings()).isEmpty();
+    runWhile(() -> mayYield && !observer.settled());
+  }
+
+  /** For no longer than the calm lasts. */
+  private void runWhile(BooleanSupplier unfinished) {
     long limit = simulator.now() + CALM;
-    while (mayYield && !observer.settled() && simulator.violations().isEmpty()
+    while (unfinished.getAsBoolean() && simulator.violations().isEmpty()
         && simulator.now() < limit) {
       simulator.runUntil(simulator.now() + CALM / 100);
     }
