@@ -66,7 +66,7 @@ class VerticalPaxosTest {
     assertThat(applied.get(1) - applied.get(0)).as("with two: %s", applied).isGreaterThan(30);
     assertThat(applied.get(3) - applied.get(2)).as("with one: %s", applied).isGreaterThan(30);
     assertThat(left).hasSize(1);
-    assertThat(warnings).singleElement().asString().contains("one disk only", "votes again");
+    assertThat(warnings).singleElement().asString().contains("one disk only", "vote again");
     assertThat(atLast).as("who came back is an acceptor again").hasSize(NODES);
   }
 
