@@ -52,8 +52,12 @@ final class AuxiliaryVotes {
   }
 
   private boolean isNeeded() {
-    return acceptor.hasVotes()
-        && configurations.activeConfiguration().isAuxiliary(context.self())
+    return acceptor.hasVotes() && isOnlyAuxiliary();
+  }
+
+  /** Whether this node gets no log, neither in the active era nor in a later one. */
+  boolean isOnlyAuxiliary() {
+    return configurations.activeConfiguration().isAuxiliary(context.self())
         && !configurations.learners().contains(context.self());
   }
 
