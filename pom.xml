@@ -669,8 +669,7 @@
       <properties>
         <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
         <test.excluded>exhaustive | faults</test.excluded>
-        <!-- Tests of real nodes wait for a third of their time, so two JVMs leave two cores partly idle. -->
-        <test.forks.long>3</test.forks.long>
+        <test.forks.long>2</test.forks.long>
         <test.limit>5400</test.limit>
         <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.5</test.compiler>
         <!-- The optimizing compiler pays there, if it inlines little. -->
