@@ -52,12 +52,8 @@ final class AuxiliaryVotes {
   }
 
   private boolean isNeeded() {
-    return acceptor.hasVotes() && isOnlyAuxiliary();
-  }
-
-  /** Whether this node gets no log, neither in the active era nor in a later one. */
-  boolean isOnlyAuxiliary() {
-    return configurations.activeConfiguration().isAuxiliary(context.self())
+    return acceptor.hasVotes()
+        && configurations.activeConfiguration().isAuxiliary(context.self())
         && !configurations.learners().contains(context.self());
   }
 

@@ -174,12 +174,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public boolean quiet() {
-    return (!replica.waitsForSkip() || isAtEndOfOwnLog()) && !isRestoring();
-  }
-
-  /** An auxiliary never reaches a command to skip, and needs a snapshot to delete its votes. */
-  private boolean isAtEndOfOwnLog() {
-    return auxiliaryVotes.isOnlyAuxiliary() && applied().equals(position());
+    return !replica.waitsForSkip() && !isRestoring();
   }
 
   @Override

@@ -142,8 +142,14 @@ public final class CommandSkipper {
 
   /** Whether the state machine stops, or will stop, before a command that may be skipped. */
   public boolean holdsBack() {
-    return !requests.isEmpty() || reading && ReplicationSettings.skipped(context.settings())
-        .stream().anyMatch(at -> machine.handed().before(at.instance()));
+    return !requests.isEmpty() && (!waiting.isEmpty() || getsLog())
+        || reading && ReplicationSettings.skipped(context.settings()).stream()
+            .anyMatch(at -> machine.handed().before(at.instance()));
+  }
+
+  /** An auxiliary gets no log, so it never reaches a command beyond the part that it has. */
+  private boolean getsLog() {
+    return members.get().contains(context.self());
   }
 
   /** Applies the decision when it is known which commands to skip in it. */
@@ -266,7 +272,7 @@ public final class CommandSkipper {
       drop(position, "the log ends before " + position);
     } else if (request.inLog && nanos >= REPORTED_ENTRY_NANOS) {
       drop(position, "the log does not say to skip " + position);
-    } else if (reached || members.get().contains(context.self())) { // an auxiliary gets no log
+    } else if (reached || getsLog()) {
       boolean all = true;
       for (NodeId member : members.get()) {
         if (!member.equals(context.self()) && !request.wait.contains(member)) {

@@ -146,6 +146,16 @@ class CommandSkipperTest {
   }
 
   @Test
+  void aNodeThatGetsNoLogHoldsBackOnlyWhatItHas() {
+    NodeId auxiliary = NodeId.of("aux");
+
+    assertThat(new Replica(N1, "2:1").reads(OPEN).skipper.holdsBack()).isTrue();
+    assertThat(new Replica(auxiliary, "2:1").reads(OPEN).skipper.holdsBack())
+        .as("it needs a snapshot to delete its votes").isFalse();
+    assertThat(new Replica(auxiliary, "2:1").reads(OPEN, BROKEN).skipper.holdsBack()).isTrue();
+  }
+
+  @Test
   void aLogThatDoesNotFitIntoMemoryIsAppliedWhileItIsRead() {
     Replica replica = new Replica(N1, "");
     replica.deliver(at(1), OPEN);
