@@ -8,7 +8,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.peers.fitness.Fitness;
-import io.synod.peers.liveness.FailureDetector;
 import io.synod.reconfig.rules.ConfigurationRules;
 import java.util.Collections;
 import java.util.List;
@@ -86,14 +85,11 @@ final class ChangeObstacles {
 
   /**
    * Operators change members right after a failure, so a report from before the request proves
-   * nothing. Nor does the word of a host, which needs a moment to notice that another has failed.
-   * Automation has just counted the members itself.
+   * nothing. Automation has just counted the members itself.
    */
   private boolean hasAnsweredSince(NodeId id) {
-    FailureDetector detector = leader.tracker().detector();
-    long age = ageNanos.getAsLong();
-    return leader.answers(id) && (!kind.asksMembers() || detector.hasReportedSince(id, age)
-        && (!detector.records().isVouchedFor(id) || leader.tracker().isReached(id, age)));
+    return leader.answers(id) && (!kind.asksMembers()
+        || leader.tracker().detector().hasAnsweredSince(id, ageNanos.getAsLong()));
   }
 
   /** After the change, founders that have not met would take each other for emptied members. */

@@ -118,7 +118,7 @@ public final class MemberView implements MemberFacts.Source {
 
   @Override
   public MemberFacts factsSince(NodeId id, long nanosAgo) {
-    return facts(id, detector.isAlive(id) && detector.hasReportedSince(id, nanosAgo), nanosAgo,
+    return facts(id, detector.isAlive(id) && detector.hasAnsweredSince(id, nanosAgo), nanosAgo,
         eras.isPassive(id) ? MemberFacts.Machine.UNKNOWN
             : machines.factSince(id, nanosAgo, this::decidedAgo));
   }

@@ -1,6 +1,7 @@
 package io.synod.peers.liveness;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Clock;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -68,6 +69,7 @@ public final class FailureDetector {
   public static final long PROBATION_NANOS = Durations.PATIENCE / 2;
 
   private final NodeId self;
+  private final Clock clock;
   private final LinkWatch links;
   private final PeerRecords records;
   private final Function<NodeId, OptionalLong> sinceReport;
@@ -86,6 +88,7 @@ public final class FailureDetector {
   FailureDetector(
       NodeContext context, LinkWatch links, Function<NodeId, OptionalLong> sinceReport) {
     this.self = context.self();
+    this.clock = context.clock();
     this.links = links;
     this.records = links.records(context);
     this.sinceReport = sinceReport;
@@ -162,9 +165,18 @@ public final class FailureDetector {
     return reportAge(peer) <= FRESH_NANOS;
   }
 
-  /** Whether it has reported since an event, such as a request, that was so long ago. */
+  /** Whether it has reported since an event that was so long ago, or its host vouches for it. */
   public boolean hasReportedSince(NodeId peer, long nanosAgo) {
     return reportAge(peer) <= nanosAgo;
+  }
+
+  /**
+   * Whether the replica itself has shown that it works since a request that was so long ago. A host
+   * may have failed a moment ago, so a replica for which it vouches is asked.
+   */
+  public boolean hasAnsweredSince(NodeId peer, long nanosAgo) {
+    return hasReportedSince(peer, nanosAgo)
+        && (!records.isVouchedFor(peer) || hasReached(peer, clock.nanos() - nanosAgo));
   }
 
   /** Whether its last vote reaches that instance. */
