@@ -93,6 +93,14 @@ record TrustedStatus(Site site) {
         .survives(new TreeSet<>(failed));
   }
 
+  /** Whether the others are a write quorum, but no read quorum. */
+  private boolean needsLeaderInOffice(List<NodeId> failed) {
+    QuorumSystem quorums = site.run().variant().quorums(site.console().active());
+    Set<NodeId> left = new TreeSet<>(quorums.acceptors());
+    failed.forEach(left::remove);
+    return quorums.isWriteQuorum(left) && !quorums.isReadQuorum(left);
+  }
+
   private static String without(List<NodeId> failed) {
     return failed.isEmpty() ? "" : " besides " + failed;
   }
@@ -181,7 +189,7 @@ record TrustedStatus(Site site) {
               step + ", and it agrees");
         }
       }
-    } else if (canKnowWithout(failed)) {
+    } else if (readsOnce() || !needsLeaderInOffice(failed)) {
       PlannedChanges changes = new PlannedChanges(site);
       Configuration active = site.console().active();
       List<Seat> seats = active.members().stream()
