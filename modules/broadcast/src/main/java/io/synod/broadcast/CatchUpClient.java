@@ -62,6 +62,7 @@ final class CatchUpClient {
   private Optional<NodeId> onlySource = Optional.empty();
   /** How far the log is delivered, while a snapshot may replace the backlog after that. */
   private Optional<Supplier<InstanceId>> skipping = Optional.empty();
+  private Runnable unanswered = () -> {};
   private Receiving receiving;
   private int triesAtSource;
   private long relayedUntil;
@@ -115,6 +116,11 @@ final class CatchUpClient {
     this.relayedUntil = context.clock().nanos();
     this.resend = new Retransmission(context.timers(), context.clock(), this::silent)
         .unless(sent -> asked.filter(peer -> links().isUnderWay(peer, sent)).isPresent());
+  }
+
+  /** The listener runs each time that a peer has not sent what it was asked for. */
+  void onUnanswered(Runnable listener) {
+    unanswered = listener;
   }
 
   private InstanceId after() {
@@ -249,7 +255,10 @@ final class CatchUpClient {
     }
     if (!isBehind() || skipping.isPresent() && !isCopyUseful()) {
       done();
-    } else if (receiving == null) {
+      return;
+    }
+    unanswered.run();
+    if (receiving == null) {
       long worth = snapshots.unfinishedCopy().filter(copy -> asked.equals(earlierSource()))
           .map(copy -> Math.min(LEAST_TRIES + copy.bytes() / BYTES_PER_TRY, MAX_TRIES)).orElse(0L);
       ask(triesAtSource++ < worth ? asked : nextPeer());

@@ -116,6 +116,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
         (last, then) -> receiver.prepare(last, then), this::install,
         new Neighbours(context.self(), context.initialConfiguration(),
             configurations::activeConfiguration)::nearerThan);
+    catchUp.onUnanswered(prepareRetry::fetchUnanswered);
     this.server = new CatchUpServer(
         context, snapshots, learner.log(), learner::journal, this::highestDecidedBallot,
         catchUpBytes);
@@ -439,6 +440,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       context.log()
           .info("proposing with the members of era " + e.era() + ", in ballot " + e.ballot());
     } else if (event instanceof DecisionsMissing e) {
+      prepareRetry.decisionsMissing();
       catchUp.behind(e.upTo(), e.holder());
     } else if (event instanceof ConsensusEvent.Deposed e) {
       onDeposed(e);

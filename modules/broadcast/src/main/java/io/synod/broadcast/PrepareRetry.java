@@ -29,6 +29,8 @@ final class PrepareRetry {
   private final RoundBasedConsensus consensus;
   private final Supplier<InstanceId> decided;
   private boolean elected;
+  /** Whether the read of this attempt has ended, and has shown decisions that are not here. */
+  private boolean lacksDecisions;
   private int refusals;
   private long boundOfPause;
   private long begunAt;
@@ -83,10 +85,26 @@ final class PrepareRetry {
     pause = kind.after(context.timers(), nanos, this::begin);
   }
 
+  void decisionsMissing() {
+    lacksDecisions = true;
+  }
+
+  /**
+   * The acceptor that knew the missing decisions may have failed since its promise. A read quorum
+   * without it still has the votes for them, so this node reads again.
+   */
+  void fetchUnanswered() {
+    if (lacksDecisions && consensus.status() == Status.PREPARING) {
+      consensus.resign();
+      begin();
+    }
+  }
+
   private void begin() {
     pause = null;
     if (elected && consensus.status() == Status.IDLE) {
       begunAt = context.clock().nanos();
+      lacksDecisions = false;
       consensus.lead(decided.get().next());
     }
   }

@@ -487,6 +487,15 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void aNewLeaderReadsAgainIfNobodySendsTheMissingDecisions() {
+    PipelinedBroadcast broadcast = started(Settings.DEFAULTS);
+    broadcast.lead(true);
+    broadcast.handle(new DecisionsMissing(at(5), Optional.of(N3)));
+    harness.advance(5_000);
+    assertThat(consensus.led()).as("and lets that read end").containsExactly(at(1), at(1));
+  }
+
+  @Test
   void progressIsReportedToAllMembersRegularly() {
     PipelinedBroadcast broadcast = started(Settings.DEFAULTS);
     answer(broadcast, N2, new Decisions(RIVAL, at(1), values(1), at(1)));
