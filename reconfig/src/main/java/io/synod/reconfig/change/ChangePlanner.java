@@ -148,10 +148,12 @@ public final class ChangePlanner {
         now.silent().stream().filter(id -> !votesForChange(id, new TreeSet<>())).toList();
     Set<NodeId> failed = new TreeSet<>(away);
     Tolerance present = rules.tolerance(now.configuration());
+    // A master needs no write quorum to decide the change. The verdict covers the read quorum.
+    boolean asksMaster = facts.leader().isPresent() && rules.node().hasMaster(now.configuration());
     if (facts.leader().filter(id -> present.dependsOn(id, failed)).isPresent()) {
       warnings.add("the leader " + facts.leader().get() + " must not stop before the change is"
           + " active: no new leader could be elected without " + away);
-    } else if (!present.survives(failed) && !present.decidesWithout(failed)) {
+    } else if (!asksMaster && !present.survives(failed) && !present.decidesWithout(failed)) {
       refusals.add("the service has stopped: " + away
           + " do not answer or have no vote, and the other acceptors are not a quorum");
     }

@@ -10,9 +10,12 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.ReadMode;
 import io.synod.reconfig.ChangeSettings;
+import io.synod.reconfig.change.ChangePlanner;
+import io.synod.reconfig.change.PlanInput;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -20,6 +23,7 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -129,6 +133,35 @@ class FailoverTest {
   void aFailureTimeOutThatIsSetIsWaitedFor(boolean refusing) {
     run(VARIANTS.named(VERTICAL).with(ChangeSettings.MASTER_FAILURE_TIMEOUT, Duration.ofSeconds(1)),
         0, refusing, crash(false, 0.85, 1.3));
+  }
+
+  @Test
+  void aPlanAllowsTheFailoverByHandThatAMasterCanDecide() {
+    run(VARIANTS.named(VERTICAL).with(ChangeSettings.MASTER_FAILURE_TIMEOUT, Duration.ZERO),
+        0, true, story -> story.at(4, () -> {
+          int leader = leader(story);
+          SimulatedNode lost = story.node(other(leader));
+          lost.crash();
+          story.at(7, () -> assertThat(refusals(story.node(leader), new Change.Remove(lost.id())))
+              .isEmpty());
+        }));
+  }
+
+  private static List<String> refusals(SimulatedNode at, Change change) {
+    PlanInput facts = at.core().report().planInput(at.core().members().status());
+    ChangePlanner.Places none = new ChangePlanner.Places() {
+      @Override
+      public Optional<String> refused(Member member) {
+        return Optional.empty();
+      }
+
+      @Override
+      public boolean confirmsRestart(Member member) {
+        return false;
+      }
+    };
+    return new ChangePlanner(at.core().members().coordinator().rules(), none, facts)
+        .plan(change.applyTo(facts.status().configuration())).refusals();
   }
 
   @ParameterizedTest
