@@ -131,6 +131,15 @@ public final class ClusterCheck {
         id, context.incarnation(), recognition.storeOf(to).orElse(Incarnation.PRESENT)));
   }
 
+  /**
+   * Whether the state of this log would make that node take this store for an empty one. Without an
+   * id, it would then accept this node for good, even as one of another cluster.
+   */
+  boolean wouldMislead(NodeId peer) {
+    return !own.isKnown() && !network.keepsStrangersOut() && recognition.hasUnappliedLog()
+        && recognition.storeOf(peer).isEmpty();
+  }
+
   /** Whether an answer to that node may be waiting to be sent. */
   public boolean answers(NodeId id) {
     return answered.contains(id);

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Compares the decided logs of the replicas. They differ only after data was lost and no node that
@@ -44,6 +45,7 @@ final class LogComparison {
   private final Landmarks landmarks;
   private final StartHistory starts;
   private final PeerStores stores;
+  private final Predicate<NodeId> wouldMislead;
   private final Consumer<StoreEvent> events;
   private final Map<NodeId, Peer> peers = new TreeMap<>();
   private final Set<NodeId> differing = new TreeSet<>();
@@ -74,13 +76,15 @@ final class LogComparison {
   }
 
   LogComparison(NodeContext context, ConfigurationSource configurations, LogDigests log,
-      Landmarks landmarks, StartHistory starts, PeerStores stores, Consumer<StoreEvent> events) {
+      Landmarks landmarks, StartHistory starts, PeerStores stores, Predicate<NodeId> wouldMislead,
+      Consumer<StoreEvent> events) {
     this.configurations = configurations;
     this.context = context;
     this.log = log;
     this.landmarks = landmarks;
     this.starts = starts;
     this.stores = stores;
+    this.wouldMislead = wouldMislead;
     this.events = events;
   }
 
@@ -122,8 +126,10 @@ final class LogComparison {
 
   /** The applied log that the message reports is on disk before it is sent. */
   private void tell(NodeId to, LogPoint point, boolean answer) {
-    context.effects().sendAfterSync(
-        to, new LogState(context.incarnation(), starts.last(), point, answer));
+    if (!wouldMislead.test(to)) {
+      context.effects().sendAfterSync(
+          to, new LogState(context.incarnation(), starts.last(), point, answer));
+    }
   }
 
   /**

@@ -62,6 +62,13 @@ final class Recognition {
     return !newStore.isAdmitted() && contents.isBlank();
   }
 
+  /** Whether this replica has applied nothing of its log, as right after a start. */
+  boolean hasUnappliedLog() {
+    return log.last().equals(LogPoint.EMPTY)
+        && !contents.broadcast().decided().equals(InstanceId.NONE)
+        && contents.configurations().learners().contains(context.self());
+  }
+
   /**
    * Whether this very message proves that the id of its sender is the own one. To have met its
    * store is not enough: it may have been empty then, and have joined another cluster since.

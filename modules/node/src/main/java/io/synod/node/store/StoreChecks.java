@@ -82,7 +82,8 @@ public final class StoreChecks {
     StoreContents contents = new StoreContents(
         context.self(), configurations, layers.acceptor(), layers.broadcast(), layers.snapshots());
     this.landmarks = new Landmarks(context, layers.broadcast(), log);
-    this.logs = new LogComparison(context, configurations, log, landmarks, starts, stores, results);
+    this.logs = new LogComparison(
+        context, configurations, log, landmarks, starts, stores, this::wouldMislead, results);
     this.eras = new ForeignEras(layers, logs, () -> status() instanceof StoreStatus.Voting);
     this.strangers = new Strangers(context, configurations, layers.quorums(), network, results);
     // A copy of a running node must not go on alone, or record its start at a witness.
@@ -92,6 +93,10 @@ public final class StoreChecks {
     this.cluster = new ClusterCheck(
         context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
+  }
+
+  private boolean wouldMislead(NodeId peer) {
+    return cluster.wouldMislead(peer);
   }
 
   /** A restart does not wait for these peers: a host has given them the time to connect before. */
