@@ -4,6 +4,7 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.broadcast.JournaledLog;
 import io.synod.api.format.Feature;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -22,6 +23,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.Value;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
@@ -49,6 +51,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +75,7 @@ class ClusterIdTest {
     private final List<DurableRecord> journal = new ArrayList<>();
     private final FakeSnapshots snapshots = new FakeSnapshots();
     private Set<NodeId> refusedBy = Set.of();
+    private JournaledLog decisions = JournaledLog.NONE;
     private LayerHarness harness;
     private ListMachine machine;
     private NodeCore core;
@@ -95,8 +99,8 @@ class ClusterIdTest {
       NodeContext c = harness.context(founders, settings);
       NodeContext context = new NodeContext(id, store, founders, c.effects(), c.clock(), c.timers(),
           new Random(random.nextLong()), c.log(), c.settings());
-      core = new NodeCore(
-          RealLayers.layers(context, true, machine, snapshots), Surroundings.none().with(this));
+      core = new NodeCore(RealLayers.layers(context, true, machine, snapshots),
+          Surroundings.none().with(this).with(decisions));
       journal.forEach(core::recover);
       core.start(journal.isEmpty());
       running.put(id.name(), this);
@@ -358,6 +362,30 @@ class ClusterIdTest {
     node("n1").core.machine().read(ReadMode.STALE, InstanceId.NONE, bytes("x"), reads::add);
     assertThat(reads).singleElement().isInstanceOf(ReadOutcome.Unavailable.class);
     assertThat(node("n1").start().submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void aNodeThatStillReadsItsJournalIsNotTakenForEmptyByAClusterWithoutAnId() {
+    format = 3;
+    foundWith(2);
+    grow("n3");
+    Node slow = node("n3");
+    found(1);
+    slow.snapshots.logSpace(1, Long.MAX_VALUE); // so that the replay leaves all in the journal
+    slow.decisions = new JournaledLog() {
+      @Override
+      public boolean has(InstanceId instance) {
+        return true;
+      }
+
+      @Override
+      public void read(InstanceId from, InstanceId upTo, int bytes, Consumer<List<Value>> then) {}
+    };
+    slow.start();
+    run(2_000);
+
+    assertThat(node("n1").journal).noneMatch(
+        record -> record instanceof DurableRecord.PeerStore met && met.node().equals(slow.id));
   }
 
   @ParameterizedTest
