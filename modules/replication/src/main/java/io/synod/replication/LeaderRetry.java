@@ -2,6 +2,7 @@ package io.synod.replication;
 
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
@@ -23,6 +24,8 @@ final class LeaderRetry {
   private final Runnable sendAgain;
   /** When a leader has refused entries that were not sent again yet. */
   private OptionalLong refusedNanos = OptionalLong.empty();
+  /** The node that has said last that it does not lead, unless it has proposed since. */
+  private Optional<NodeId> refusing = Optional.empty();
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
 
@@ -40,11 +43,16 @@ final class LeaderRetry {
    * Tries again soon if the refusing node does not lead. After an overload, the usual
    * retransmission tries again.
    */
-  void onRefused(ForwardRefused refused) {
+  void onRefused(NodeId from, ForwardRefused refused) {
+    refusing = refused.overloaded() ? Optional.empty() : Optional.of(from);
     if (!refused.overloaded() && refusedNanos.isEmpty()) {
       refusedNanos = OptionalLong.of(context.clock().nanos());
       retryWhenLost(refusedNanos.getAsLong());
     }
+  }
+
+  boolean isRefusedBy(NodeId node) {
+    return refusing.filter(node::equals).isPresent();
   }
 
   private void retryWhenLost(long nanos) {
@@ -70,6 +78,9 @@ final class LeaderRetry {
    * during its phase 1, and accepts it now.
    */
   void onProposing(Ballot ballot) {
+    if (isRefusedBy(ballot.proposer())) {
+      refusing = Optional.empty();
+    }
     if (ballot.sameLeader(readyIn) || !forwarder.leader().equals(Optional.of(ballot.proposer()))) {
       return;
     }

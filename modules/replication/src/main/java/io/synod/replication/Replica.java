@@ -363,7 +363,7 @@ public final class Replica implements ReplicatedStateMachine {
       broadcast.awaited();
     }
     if (message instanceof ForwardRefused m) {
-      retry.onRefused(m);
+      retry.onRefused(from, m);
     } else if (message instanceof AwaitForwarded m) {
       receipts.onQuestion(from, m);
     } else if (message instanceof ForwardedDecided m) {
@@ -388,6 +388,11 @@ public final class Replica implements ReplicatedStateMachine {
   /** The owner of that ballot has ended its phase 1, and takes commands and reads. */
   public void onProposing(Ballot ballot) {
     retry.onProposing(ballot);
+  }
+
+  /** Whether that node has refused entries because it does not lead, and not proposed since. */
+  public boolean isRefusedBy(NodeId node) {
+    return retry.isRefusedBy(node);
   }
 
   public void leader(Optional<NodeId> leader) {

@@ -35,6 +35,7 @@ import io.synod.peers.timing.Durations;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.replication.Replica;
 import io.synod.replication.machine.MachineReports;
 import io.synod.replication.verify.DivergenceChecks;
 import java.time.Duration;
@@ -71,13 +72,14 @@ public final class MemberView implements MemberFacts.Source {
   private final Notices notices;
   private final SettingsAgreement settings;
   private final DivergenceChecks checks;
+  private final Replica replica;
   private final MachineReports machines;
   private final AbsentProcesses absent;
   private final PresentTolerance tolerance;
   private final LogHistory<InstanceId> history;
 
   MemberView(ProtocolStack layers, Peers peers, StoreChecks store, SettingsAgreement settings,
-      DivergenceChecks checks, MachineReports machines) {
+      DivergenceChecks checks, Replica replica) {
     this.context = layers.context();
     this.configurations = layers.configurations();
     this.quorums = layers.quorums();
@@ -85,7 +87,8 @@ public final class MemberView implements MemberFacts.Source {
     this.election = layers.election();
     this.broadcast = layers.broadcast();
     this.checks = checks;
-    this.machines = machines;
+    this.replica = replica;
+    this.machines = replica.reports();
     this.eras = peers.eras();
     this.store = store;
     this.peers = peers.connected();
@@ -198,10 +201,14 @@ public final class MemberView implements MemberFacts.Source {
     return stores.isEmpty() ? start.strip() : start + look;
   }
 
-  /** This node once it has finished phase 1, or another one that is elected and heard. */
+  /**
+   * This node once it has finished phase 1. Or another one that is elected and heard, unless it
+   * refuses entries, as it does in phase 1.
+   */
   public Optional<NodeId> leaderInOffice() {
     return broadcast.leading() ? Optional.of(context.self())
-        : election.leader().filter(id -> !id.equals(context.self()) && detector.hears(id));
+        : election.leader().filter(id -> !id.equals(context.self()) && detector.hears(id)
+            && !replica.isRefusedBy(id));
   }
 
   /** Whether the acceptors that vote now suffice for the leader in office, or for a new one. */

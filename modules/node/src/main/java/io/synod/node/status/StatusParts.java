@@ -17,7 +17,7 @@ public final class StatusParts {
   public StatusParts(ProtocolStack layers, Replica replica, DivergenceChecks checks,
       StoreChecks store, Peers peers, SettingsAgreement settings, PassiveAcceptors passives,
       boolean isInHost) {
-    this.members = new MemberView(layers, peers, store, settings, checks, replica.reports());
+    this.members = new MemberView(layers, peers, store, settings, checks, replica);
     StallCauses stallCauses =
         new StallCauses(layers, members, peers.detector(), replica::applied, passives);
     Diagnosis.Sources sources = new Diagnosis.Sources(

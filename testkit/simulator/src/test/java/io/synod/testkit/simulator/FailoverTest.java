@@ -147,6 +147,19 @@ class FailoverTest {
         }));
   }
 
+  @Test
+  void aPlanDoesNotCountOnALeaderThatCannotFinishPhase1() {
+    Variant writesAlone = VARIANTS.named(MULTI + "+flexible:write=1");
+    run(VARIANTS.with(writesAlone, "synod.election.confirm", "self"), 3, true,
+        story -> story.at(4, () -> {
+          SimulatedNode lost = story.node(leader(story));
+          lost.crash();
+          story.at(7, () -> assertThat(IntStream.of(1, 2, 3).mapToObj(story::node)
+              .filter(SimulatedNode::up).map(node -> refusals(node, new Change.Remove(lost.id()))))
+              .allMatch(said -> said.toString().contains("the service has stopped")));
+        }));
+  }
+
   private static List<String> refusals(SimulatedNode at, Change change) {
     PlanInput facts = at.core().report().planInput(at.core().members().status());
     ChangePlanner.Places none = new ChangePlanner.Places() {
