@@ -36,8 +36,11 @@ class KubernetesPageTest extends PageTest {
       mark(true, 0);
       awaitPods("synod-0 2 synod-1 <none> synod-2 2");
 
-      mark(false, 0, 1, 2);
+      // While one pod is ready, the script replaces none, so it cannot act between these steps.
+      mark(false, 0, 2);
       release(3);
+      shell.runUntil("tail -n 1 update.log", "may be a part of the quorum");
+      mark(false, 1);
       awaitPods("synod-0 2 synod-1 <none> synod-2 3");
       shell.runUntil("tail -n 1 update.log", "0 of 3 pods are ready");
       mark(false, 2);
