@@ -9,6 +9,8 @@ import io.synod.api.plugin.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -22,6 +24,8 @@ public final class LeaderForwarder {
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final List<byte[]> outgoing = new ArrayList<>();
+  /** At the leader: the nodes of which the rest of a message waits for an empty queue. */
+  private final Set<NodeId> waiting = new TreeSet<>();
   private Optional<NodeId> leader = Optional.empty();
   /** Null once a command has passed. */
   private BooleanSupplier holdsFirstCommand;
@@ -119,7 +123,9 @@ public final class LeaderForwarder {
    */
   public void onForward(NodeId from, Forward forward, Predicate<byte[]> hasRoom) {
     boolean refused = false;
-    for (byte[] entry : forward.entries()) {
+    List<byte[]> entries = forward.entries();
+    for (int i = 0; i < entries.size(); i++) {
+      byte[] entry = entries.get(i);
       if (LogEntry.hasCommands(entry) ? !hasRoom.test(entry) : refused) {
         if (!refused) {
           context.effects().sendNow(from, new ForwardRefused(leader, true));
@@ -130,9 +136,27 @@ public final class LeaderForwarder {
       SubmitResult result = propose(entry);
       if (result != SubmitResult.ACCEPTED) {
         boolean overloaded = result == SubmitResult.OVERLOADED;
-        context.effects().sendNow(from, new ForwardRefused(leader, overloaded));
+        boolean tookStart = overloaded && !refused && i > 0;
+        if (!(tookStart && keep(from, entries.subList(i, entries.size()), hasRoom))) {
+          context.effects().sendNow(from, new ForwardRefused(leader, overloaded));
+        }
         return;
       }
     }
+  }
+
+  /**
+   * Returns whether the rest of a message will be proposed when the queue has room. Withdrawals
+   * come many at once, and if they were refused their callers would time out without an outcome.
+   */
+  private boolean keep(NodeId from, List<byte[]> rest, Predicate<byte[]> hasRoom) {
+    if (rest.stream().noneMatch(LogEntry::isWithdrawal) || !waiting.add(from)) {
+      return false;
+    }
+    broadcast.afterAccepted(index -> {
+      waiting.remove(from);
+      onForward(from, new Forward(rest), hasRoom);
+    });
+    return true;
   }
 }
