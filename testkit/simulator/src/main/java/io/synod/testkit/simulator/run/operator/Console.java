@@ -95,7 +95,8 @@ final class Console {
    */
   void awaitReady(List<SimulatedNode> those, String after) {
     time.require("ManualWorks", after, () -> {
-      those.stream().filter(this::asksForVote).findFirst().ifPresent(this::replaceByItself);
+      those.stream().filter(this::asksForVote).findFirst()
+          .ifPresent(node -> replaceByItself(node, () -> !asksForVote(node)));
       return those.stream().allMatch(node -> isReady(node) && !asksForVote(node));
     }, this::problems);
   }
@@ -106,10 +107,14 @@ final class Console {
             .flatMap(Optional::stream).anyMatch(text -> text.contains(advice))).isPresent();
   }
 
+  void replaceUnlessReady(SimulatedNode node) {
+    replaceByItself(node, () -> isReady(node));
+  }
+
   /** In some variants the leader replaces the store, so the manual says to wait a moment first. */
-  private void replaceByItself(SimulatedNode node) {
+  private void replaceByItself(SimulatedNode node, BooleanSupplier isDone) {
     Seat seat = Seat.of(active().member(node.id()).orElseThrow());
-    if (!time.await(EventSimulator.SECOND, () -> !asksForVote(node))) {
+    if (!time.await(EventSimulator.SECOND, isDone)) {
       change(awaitLeader(), new Change.Replace(node.id(), seat), NOTICES);
     }
   }

@@ -78,6 +78,10 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
     run.faults().replaceDisk(node);
     node.asNewIncarnation();
     run.faults().release(node);
+    // The members ask an idle auxiliary only once a minute, so its status gives no advice yet.
+    if (console().active().isAuxiliary(node.id())) {
+      console().replaceUnlessReady(node);
+    }
     console().awaitReady(List.of(node), node.id() + " has got an empty disk, as the manual says");
   }
 
