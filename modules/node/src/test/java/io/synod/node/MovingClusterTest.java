@@ -50,6 +50,7 @@ class MovingClusterTest {
   /** Whether nodes drop the messages that a process does not send. */
   private boolean strict;
   private Predicate<Message> lost = message -> false;
+  private Predicate<LayerHarness.Sent> lostOnItsWay = sent -> false;
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<ChangeOutcome> changes = new ArrayList<>();
 
@@ -107,7 +108,7 @@ class MovingClusterTest {
     node.journal.addAll(node.harness.takePersisted());
     node.harness.forced();
     for (LayerHarness.Sent sent : node.harness.takeSent()) {
-      if (!stopped.contains(sent.to()) && !lost.test(sent.message())
+      if (!stopped.contains(sent.to()) && !lost.test(sent.message()) && !lostOnItsWay.test(sent)
           && (!strict || sent.to().equals(id) || node.core.peers().sendsTo(sent.to()))) {
         nodes.get(sent.to()).core.onMessage(id, sent.message());
       }
@@ -346,6 +347,25 @@ class MovingClusterTest {
     submit(leader(), "after");
     run(1000);
     assertThat(outcomes).singleElement().isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void aFollowerThatHasMissedTheReportOfAReplacedAuxiliaryAsksAgain() {
+    startWithAuxiliary();
+    Node follower = node(leader() == node("n1") ? "n2" : "n1");
+    Node emptied = new Node(NodeId.of("n3"), 13);
+    nodes.put(emptied.id, emptied);
+    lostOnItsWay = sent -> sent.to().equals(follower.id)
+        && sent.message() instanceof BroadcastMessage.NodeProgress report
+        && report.incarnation().equals(emptied.store);
+    emptied.start(true);
+    run(3000);
+    change(ONE, new Change.Replace(emptied.id, Seat.parse("n3@n3:1").as(Role.AUXILIARY)));
+
+    lostOnItsWay = sent -> false;
+    run(2000);
+
+    assertThat(follower.core.members().status().tolerance().orElseThrow().silent()).isEmpty();
   }
 
   @Test

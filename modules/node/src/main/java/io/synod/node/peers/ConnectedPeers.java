@@ -124,8 +124,14 @@ public final class ConnectedPeers {
       eras.askAuxiliaries(new TreeSet<>());
     } else if (active().mayLead(context.self())) {
       TreeSet<NodeId> recent = new TreeSet<>(active().auxiliaries());
-      recent.removeIf(detector::isCheckDue);
+      recent.removeIf(id -> detector.isCheckDue(id) || hasReportedEarlierEra(id));
       eras.askAuxiliaries(recent);
     }
+  }
+
+  /** Such a report may be from a store that the active era has replaced. */
+  private boolean hasReportedEarlierEra(NodeId id) {
+    return broadcast.progressOf(id)
+        .filter(report -> report.active().compareTo(configurations.active()) < 0).isPresent();
   }
 }
