@@ -84,7 +84,8 @@ public final class Placer {
     this.choice = new HostChoice(entries, loads, absences.well());
     this.lastResort = new HostChoice(entries, loads, absences.usable());
     // A group without enough replicas cannot carry out a move, and must not hold up others.
-    this.groups = entries.groups().stream().filter(one -> health.mayWork(one, this::isUp)).toList();
+    this.groups = entries.groups().stream()
+        .filter(one -> health.mayWork(one, this::isUp) || mayWorkAsBeforeItGrew(one)).toList();
     this.moves = (long) movesPerHost * lastResort.size() - groups.stream()
         .filter(group -> group.layout().moving() && canMove(group.layout().copies())).count();
   }
@@ -145,6 +146,16 @@ public final class Placer {
           Order.Place.at(group, hosts, GroupPlacement.EVERY_HOST, group.layout().pinned()));
       moves--;
     }
+  }
+
+  /** The newest replicas of a group that grows may have failed before they became members. */
+  private boolean mayWorkAsBeforeItGrew(GroupEntry group) {
+    Layout layout = group.layout();
+    long newestUp = layout.copies().stream().filter(this::isUp).mapToLong(Copy::number).max()
+        .orElse(Long.MIN_VALUE);
+    List<Copy> older = layout.copies().stream().filter(copy -> copy.number() <= newestUp).toList();
+    return layout.moving() && layout.leaving().isEmpty() && group.shape().isUniform()
+        && !older.isEmpty() && health.mayWork(group.withOnly(older), this::isUp);
   }
 
   private boolean isUp(Copy copy) {

@@ -114,6 +114,23 @@ class PlacementTest {
   }
 
   @Test
+  void aReplicaThatIsLostBeforeItHasJoinedIsMadeAgain() {
+    GroupEntry group = create("g", GroupPlacement.MANUAL, 1);
+    run(Order.Place.at(group, hosts(1, 2), GroupPlacement.MANUAL, false));
+    start(2, 22);
+    cluster.rest();
+    assertThat(layout().copies()).hasSize(2).allMatch(cluster.entries()::exists);
+  }
+
+  @Test
+  void aGroupThatHasLostAMemberOfItsQuorumGetsNoNewReplica() {
+    GroupEntry group = create("g", GroupPlacement.MANUAL, 1, 2);
+    start(2, 22);
+    cluster.rest();
+    assertThat(cluster.group("g")).isEqualTo(group);
+  }
+
+  @Test
   void aRestoredGroupStaysAtTheHostsThatWereNamed() {
     run(new Order.Create("g", shape(2), hosts(1, 2), hosts(1, 2, 3), 1, true, 0, 0,
         GroupPlacement.AUTOMATIC, true));
