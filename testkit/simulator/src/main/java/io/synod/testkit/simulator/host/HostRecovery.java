@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +80,10 @@ final class HostRecovery {
       } else if (late) {
         world.findings.violated(problem.isPresent() ? "Liveness" : "GroupsRest",
             "all faults ended " + MAX / EventSimulator.SECOND + " s ago",
-            problem.orElseGet(() -> "hosts still send more than heartbeats, such as " + last));
+            // Unloaded groups are loaded only when all are quiet, so they may be named wrongly.
+            Stream.concat(problem.stream(), quiet ? Stream.empty()
+                : Stream.of("hosts still send more than heartbeats, such as " + last))
+                .collect(Collectors.joining("; ")));
       }
     }
     return false;
