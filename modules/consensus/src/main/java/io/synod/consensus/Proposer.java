@@ -3,6 +3,7 @@ package io.synod.consensus;
 import io.synod.api.consensus.AbstractConsensus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
+import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
@@ -23,6 +24,8 @@ final class Proposer extends AbstractConsensus {
    * a fenced message must not follow an undecided instance.
    */
   private boolean displaced;
+  /** The era of the last ballot that began with a read. */
+  private Era lastRead = Era.ZERO;
 
   Proposer(
       NodeId self, Incarnation store, RoundBasedRegister register,
@@ -38,6 +41,7 @@ final class Proposer extends AbstractConsensus {
 
   @Override
   protected List<Value> onRead(List<Value> found) {
+    lastRead = era();
     List<Value> safe = new ArrayList<>(found);
     displaced = !found.isEmpty() && !proposals().isEmpty();
     if (!displaced && isClassic(configuration())
@@ -55,13 +59,21 @@ final class Proposer extends AbstractConsensus {
     if (displaced) {
       return;
     }
-    if (justRead || !isClassic(configuration())) {
+    if (justRead || !isClassic(configuration()) || awaitsActivation()) {
       while (!proposals().isEmpty()) {
         write(proposals().remove());
       }
     } else if (!isWriting()) {
       readAgain();
     }
+  }
+
+  /**
+   * An era becomes active when the log below a 1c is on disk. Under load that would never be so if
+   * each round sent a later 1c.
+   */
+  private boolean awaitsActivation() {
+    return lastRead.equals(era()) && configurations.active().compareTo(era()) < 0;
   }
 
   @Override

@@ -59,6 +59,8 @@ class ModeChangeTest {
     assertThat(leader.proposer().era()).isEqualTo(era);
     propose(value(4));
     assertThat(run()).containsExactly("(1,n1,2)");
+    // These acceptors have no log, so they would never make the era active.
+    leader.configurations().activate(era, THREE.mode(ConsensusMode.CLASSIC));
     change(ConsensusMode.FAST);
     propose(value(5));
     assertThat(run()).as("a round of the old mode, and the one that opens the new")

@@ -324,6 +324,25 @@ class ProposerEraTest {
     assertThat(proposer.era()).isEqualTo(ONE);
   }
 
+  @Test
+  void inClassicModeAPendingEraKeepsItsBallotUntilItIsActive() {
+    Proposer proposer = ready(ConsensusMode.CLASSIC);
+    proposer.propose(change(Era.ZERO, NEW));
+    register.commitRead();
+    register.committed(FIRST.nextForSameLeader(), 1);
+    register.commitRead();
+    register.commitRead();
+    Ballot opening = proposer.ballot().orElseThrow();
+    proposer.propose(value(2));
+    register.committed(opening, 2);
+    assertThat(register.take()).contains("decided 2");
+    assertThat(proposer.ballot()).contains(opening);
+
+    register.activated(opening);
+    proposer.propose(value(3));
+    assertThat(register.take()).contains("read (1,n1,3) from 3 in era 1");
+  }
+
   /** The master may have replaced the acceptors of this round. */
   @Test
   void withAMasterTheNextEraDoesNotWaitForTheRound() {
