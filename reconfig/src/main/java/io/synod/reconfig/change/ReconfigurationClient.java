@@ -100,6 +100,8 @@ public final class ReconfigurationClient {
      * cancelled.
      */
     private final Set<NodeId> proposers = new TreeSet<>();
+    /** The first leader that the request was sent to. */
+    private Optional<NodeId> firstLeader = Optional.empty();
 
     Ask(Optional<Era> given, String what, UnaryOperator<Configuration> change, Listener listener,
         long now, long timeout) {
@@ -250,6 +252,7 @@ public final class ReconfigurationClient {
   }
 
   private void send(Ask ask) {
+    ask.firstLeader = ask.firstLeader.or(election::leader);
     toLeader(ask.message);
     if (configurations.activeConfiguration().member(context.self()).isEmpty()) {
       // The change has removed this node, so it may not learn who leads now.
@@ -368,7 +371,10 @@ public final class ReconfigurationClient {
     Ask ask = asks.get(message.number());
     if (message.signal() == Signal.READY) {
       boolean wanted = ask != null;
-      if (wanted && !isAtWantedAddress(from, ask)) {
+      if (wanted && leadsBecauseOfItsNewAddress(from, ask)) {
+        end(ask, overdue(ask));
+        wanted = false;
+      } else if (wanted && !isAtWantedAddress(from, ask)) {
         return;
       } else if (wanted) {
         ask.proposers.add(from);
@@ -382,6 +388,12 @@ public final class ReconfigurationClient {
         cancel.then.accept(message.signal());
       }
     }
+  }
+
+  /** A leader that tries a wrong address of this node seems to fail, and this node takes over. */
+  private boolean leadsBecauseOfItsNewAddress(NodeId leader, Ask ask) {
+    return leader.equals(context.self()) && !ask.released() && moved(leader, ask).isPresent()
+        && ask.firstLeader.filter(first -> !first.equals(leader)).isPresent();
   }
 
   /** A leader tries the new addresses of the others, but cannot try its own. */

@@ -125,6 +125,19 @@ class ReconfigurationClientTest {
   }
 
   @Test
+  void aNodeThatTakesOverWhileItsNewAddressIsTriedDoesNotConfirmTheChange() {
+    ask(new Change.Replace(N1, Seat.of(N1, PeerAddress.parse("elsewhere:1"))));
+    long number = asked().get(0).number();
+
+    client.onSignal(N1, new ChangeSignal(number, Signal.READY));
+
+    assertThat(harness.takeSent())
+        .containsExactly(new LayerHarness.Sent(N1, new ChangeSignal(number, Signal.CANCELLED)));
+    assertThat(outcomes).singleElement().isInstanceOfSatisfying(ChangeOutcome.Refused.class,
+        refused -> assertThat(refused.reason()).contains("does n1 listen at elsewhere:1?"));
+  }
+
+  @Test
   void aChangeIsComputedFromAnActiveEraThatTheLogHasNotMade() {
     configurations.activate(new Era(1), FOUR);
     ask(new Change.Remove(N3));
