@@ -10,6 +10,7 @@ import io.synod.node.finding.Concerns;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.Finding.Kind;
 import io.synod.node.finding.FindingLog;
+import io.synod.node.finding.MemberText;
 import io.synod.node.peers.MemberDisks;
 import io.synod.peers.liveness.FailureDetector;
 import io.synod.replication.Replica;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Is this replica healthy? It is, unless {@link #knownProblem} finds a reason, disks are full, or
@@ -258,6 +260,12 @@ public final class Diagnosis {
       return new Finding(Kind.NO_LEADER, "no leader is known: " + members.missing(active));
     } else if (restarted.isPresent()) {
       return new Finding(Kind.NO_LEADER, "no leader is known: this node" + restarted.get());
+    }
+    Set<NodeId> electors = members.missingElectors(active);
+    if (!electors.isEmpty()) {
+      return new Finding(Kind.NO_LEADER, "no leader is known: enough acceptors answer, but the"
+          + " election cannot do without " + MemberText.names(electors) + ". "
+          + members.advice(electors));
     }
     return new Finding(Kind.NO_LEADER, "no leader is known, but a quorum answers, so there should"
         + " be one soon. If not, check the load of the machines and the network between them")

@@ -230,6 +230,13 @@ public final class MemberView implements MemberFacts.Source {
     return missing;
   }
 
+  /** The silent members that may lead; empty if a leader can be elected without them. */
+  Set<NodeId> missingElectors(Configuration active) {
+    Set<NodeId> silent = new TreeSet<>(active.ids());
+    silent.removeIf(id -> !active.mayLead(id) || statusOf(id).isHeard());
+    return rules.tolerance(active).decidesWithout(silent) ? Set.of() : silent;
+  }
+
   /** Whether the acceptors that match {@code wanted} would suffice for a new leader. */
   boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
     QuorumSystem system = quorums.apply(active);

@@ -58,6 +58,19 @@ class AbsentProcessTest {
   }
 
   @Test
+  void theStatusNamesTheProcessWithoutWhichNobodyGetsTheLease() {
+    run("sql+lease", 2, 12, story -> {
+      story.at(3, story.node(2)::crash);
+      story.at(8, () -> {
+        assertThat(status(story, 1).problem().orElse(""))
+            .contains("the election cannot do without n2", "Start n2");
+        story.node(2).start();
+      });
+      story.at(11.9, () -> assertThat(status(story, 1).problem()).isEmpty());
+    });
+  }
+
+  @Test
   void afterAShortAbsenceAProcessGoesOnAlone() {
     run("disk-paxos", 2, 9, story -> {
       story.n1Leads();
