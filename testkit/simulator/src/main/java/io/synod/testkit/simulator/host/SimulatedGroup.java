@@ -309,6 +309,17 @@ final class SimulatedGroup implements ViolationReporter {
             .of(variant).tolerance(each).tolerates(failed) && holders.remainWithout(each, failed));
   }
 
+  /**
+   * Whether the group has begun without its founder at that host, but will need it. That happens if
+   * another host's file names an election that needs fewer members.
+   */
+  boolean needsUnstartedFounderAt(NodeId host) {
+    return ledger.ballots() > 0 && entry().isPresent() && first.founders().stream()
+        .filter(copy -> copy.host().equals(host)).map(Copy::id)
+        .filter(id -> !starts.containsKey(id) && eras.active().ids().contains(id))
+        .anyMatch(id -> !VariantTraits.of(variant).tolerance(eras.active()).tolerates(Set.of(id)));
+  }
+
   /** An acceptor that has not reached the witness yet would wait for that one after a restart. */
   boolean canRestartWithout(NodeId gone) {
     Configuration active = eras.active();
@@ -334,8 +345,10 @@ final class SimulatedGroup implements ViolationReporter {
 
   /** A new group needs all its hosts once; otherwise its operator must delete it. */
   boolean isDoomed() {
-    return !first.isMaster() && ledger.ballots() == 0 && first.founders().stream().anyMatch(copy ->
-        lost.contains(copy.id()) || world.host(copy.host()).disk().store() != copy.store());
+    return !first.isMaster() && first.founders().stream()
+        .filter(copy ->
+            lost.contains(copy.id()) || world.host(copy.host()).disk().store() != copy.store())
+        .anyMatch(copy -> ledger.ballots() == 0 || needsUnstartedFounderAt(copy.host()));
   }
 
   /** Checks the clients' history, and the final state of these replicas. */

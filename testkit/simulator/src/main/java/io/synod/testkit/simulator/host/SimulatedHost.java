@@ -242,10 +242,11 @@ final class SimulatedHost extends SimulatedMachine {
     spoil(Content.SPOILED);
   }
 
-  /** Whether all groups survive the loss of what this host has now. */
+  /** Whether all groups survive the loss of what this host has now, or is about to start. */
   boolean mayLose() {
     return !isSpoiled() && !disk.replicas().isEmpty() && disk.replicas().values().stream()
-        .allMatch(stored -> stored.group().toleratesLossOf(disk.replicas().values()));
+        .allMatch(stored -> stored.group().toleratesLossOf(disk.replicas().values()))
+        && world.groups.values().stream().noneMatch(group -> group.needsUnstartedFounderAt(id()));
   }
 
   /** The host is down, and its directory is about to change. */

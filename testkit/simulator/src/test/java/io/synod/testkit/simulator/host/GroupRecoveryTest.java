@@ -6,6 +6,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
+import io.synod.election.omega.LowestIdPlugin;
 import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
@@ -201,6 +202,18 @@ class GroupRecoveryTest {
     assertThat(hosts.replica(0).core().orElseThrow().layers().acceptor().promised())
         .isEqualTo(ballot);
     assertThat(hosts.finish()).isEmpty();
+  }
+
+  @Test
+  void noFaultTakesAnUnstartedFounderThatTheLeaseWillNeed() {
+    ScriptedHosts hosts = new ScriptedHosts("sql+lease", Alteration.NONE);
+    hosts.host(0).restartWith(variant -> variant.with(new LowestIdPlugin()));
+    hosts.run(2);
+    hosts.host(1).hang(8 * EventSimulator.SECOND);
+    hosts.create();
+    assertThat(hosts.group().needsUnstartedFounderAt(hosts.host(1).id())).isTrue();
+    hosts.run(8);
+    assertThat(hosts.group().needsUnstartedFounderAt(hosts.host(1).id())).isFalse();
   }
 
   @Test
