@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Is this replica healthy? It is, unless {@link #knownProblem} finds a reason, disks are full, or
@@ -261,7 +260,7 @@ public final class Diagnosis {
     } else if (restarted.isPresent()) {
       return new Finding(Kind.NO_LEADER, "no leader is known: this node" + restarted.get());
     }
-    Set<NodeId> electors = members.missingElectors(active);
+    List<NodeId> electors = members.missingElectors(active);
     if (!electors.isEmpty()) {
       return new Finding(Kind.NO_LEADER, "no leader is known: enough acceptors answer, but the"
           + " election cannot do without " + MemberText.names(electors) + ". "

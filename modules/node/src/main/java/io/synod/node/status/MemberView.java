@@ -231,10 +231,10 @@ public final class MemberView implements MemberFacts.Source {
   }
 
   /** The silent members that may lead; empty if a leader can be elected without them. */
-  Set<NodeId> missingElectors(Configuration active) {
+  List<NodeId> missingElectors(Configuration active) {
     Set<NodeId> silent = new TreeSet<>(active.ids());
     silent.removeIf(id -> !active.mayLead(id) || statusOf(id).isHeard());
-    return rules.tolerance(active).decidesWithout(silent) ? Set.of() : silent;
+    return rules.tolerance(active).decidesWithout(silent) ? List.of() : List.copyOf(silent);
   }
 
   /** Whether the acceptors that match {@code wanted} would suffice for a new leader. */
