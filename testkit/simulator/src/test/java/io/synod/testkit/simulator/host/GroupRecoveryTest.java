@@ -207,13 +207,38 @@ class GroupRecoveryTest {
   @Test
   void noFaultTakesAnUnstartedFounderThatTheLeaseWillNeed() {
     ScriptedHosts hosts = new ScriptedHosts("sql+lease", Alteration.NONE);
+    hosts.createOtherFrom(1);
+    assertThat(hosts.host(1).mayLose()).isTrue();
+    beginWithoutTheSecondFounder(hosts);
+    assertThat(hosts.host(1).mayLose()).isFalse();
+  }
+
+  @Test
+  void onlyAGroupThatLosesItsUnstartedFounderIsGivenUp() {
+    ScriptedHosts losing = new ScriptedHosts("sql+lease", Alteration.NONE);
+    beginWithoutTheSecondFounder(losing);
+    assertThat(losing.group().isDoomed()).isFalse();
+    loseDisk(losing.host(1));
+    assertThat(losing.group().isDoomed()).isTrue();
+
+    ScriptedHosts later = new ScriptedHosts("sql+lease", Alteration.NONE);
+    beginWithoutTheSecondFounder(later);
+    later.run(8);
+    loseDisk(later.host(1));
+    assertThat(later.group().isDoomed()).isFalse();
+  }
+
+  /** The file of the first host names an election that needs no second process. */
+  private static void beginWithoutTheSecondFounder(ScriptedHosts hosts) {
     hosts.host(0).restartWith(variant -> variant.with(new LowestIdPlugin()));
     hosts.run(2);
     hosts.host(1).hang(8 * EventSimulator.SECOND);
     hosts.create();
-    assertThat(hosts.group().needsUnstartedFounderAt(hosts.host(1).id())).isTrue();
-    hosts.run(8);
-    assertThat(hosts.group().needsUnstartedFounderAt(hosts.host(1).id())).isFalse();
+  }
+
+  private static void loseDisk(SimulatedHost host) {
+    host.crash();
+    host.empty();
   }
 
   @Test

@@ -105,6 +105,16 @@ final class ScriptedHosts implements NodeWatcher {
         variant, 1, GroupVariants.shape(variant).passives(), variant.quorumSpec()));
   }
 
+  /** A second group, without clients, at three hosts from that position on. */
+  void createOtherFrom(int position) {
+    Variant variant = world.options.variants().get(0);
+    Shape shape = GroupVariants.shape(
+        variant, 3, GroupVariants.shape(variant).passives(), variant.quorumSpec());
+    operator.create(GroupSpec.named("other").variant(shape.variant())
+        .on(IntStream.range(0, 3).mapToObj(i -> host(position + i).name()).toList()), shape);
+    run(4);
+  }
+
   private void create(Shape shape) {
     GroupSpec spec = GroupSpec.named(GROUP).variant(shape.variant()).on(
         IntStream.range(0, shape.roles().size()).mapToObj(i -> host(i).name()).toList());
