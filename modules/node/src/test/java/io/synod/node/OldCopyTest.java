@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.KnownStore;
@@ -13,6 +14,7 @@ import io.synod.api.message.StoreCheckMessage.Mark;
 import io.synod.api.message.StoreCheckMessage.RequestMark;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
@@ -316,6 +318,22 @@ class OldCopyTest {
     stop("n2");
     run(2000);
     assertThat(accepts("n3")).isTrue();
+  }
+
+  /** The later era may be that of a copy of the cluster. */
+  @Test
+  void aLaterEraStopsNoReplicaWhoseQuorumMayReturn() {
+    loseAWriteThatOnlyN2Has();
+    stop("n1");
+    run(2000);
+    restart("n2");
+    run(3000);
+    NodeId n3 = NodeId.of("n3");
+    Configuration alone = new Configuration(List.of(initial.member(n3).orElseThrow()), "majority");
+    nodes.get("n2").core.onMessage(n3, new ConfigurationActive(new Era(1), alone));
+    run(3000);
+    assertThat(nodes.get("n2").core.report().status().problem().orElseThrow())
+        .contains("no quorum has the same log");
   }
 
   /** These passive acceptors keep no marks, so no quorum of peers could answer. */

@@ -32,8 +32,9 @@ import java.util.function.Predicate;
  * knew this could be reached, for example when an old copy of a store was restored. Replicas
  * regularly send each other digests of their logs, and the one with the longer log compares. A
  * replica whose log differs from the log of a quorum stops; if no quorum has the same log, the
- * differing replicas wait. A peer that is too far behind gets one of the {@link Landmarks}, and
- * compares itself.
+ * differing replicas wait. A replica that could wait only in vain also accepts a quorum of a later
+ * era, which it cannot take from a differing peer. A peer that is too far behind gets one of the
+ * {@link Landmarks}, and compares itself.
  */
 final class LogComparison {
   /** After this time without a message, a peer may have continued with other nodes. */
@@ -51,10 +52,26 @@ final class LogComparison {
   private final Set<NodeId> differing = new TreeSet<>();
   /** Messages of nodes whose logs are not known well enough yet. */
   private final Map<NodeId, Postponed> postponed = new TreeMap<>();
-  private QuorumSystem quorums;
-  private List<NodeId> replicas = List.of();
+  private Jury jury = new Jury(List.of(), Optional.empty());
   private boolean running;
   private boolean waits;
+
+  /**
+   * The replicas of one era, and which sets of them decide between two logs.
+   *
+   * @param quorums empty with passive acceptors, which have no log; then a majority decides
+   */
+  private record Jury(List<NodeId> replicas, Optional<QuorumSystem> quorums) {
+    static Jury of(Configuration era, QuorumSystem quorums) {
+      return new Jury(era.learners(), Optional.of(quorums).filter(any -> era.passive().isEmpty()));
+    }
+
+    /** Two sets without a common member cannot both be quorums here. */
+    boolean isQuorum(Set<NodeId> those) {
+      return quorums.map(system -> QuorumSystem.hasBothQuorums(system, those))
+          .orElseGet(() -> 2 * replicas.stream().filter(those::contains).count() > replicas.size());
+    }
+  }
 
   /** The last information about a peer. */
   private static final class Peer {
@@ -73,6 +90,8 @@ final class LogComparison {
      */
     private InstanceId differsAt;
     private Set<NodeId> side = new TreeSet<>();
+    /** The peer's active era, if its log differs and that era is later than this node's. */
+    private Optional<Jury> laterEra = Optional.empty();
   }
 
   LogComparison(NodeContext context, ConfigurationSource configurations, LogDigests log,
@@ -97,12 +116,17 @@ final class LogComparison {
 
   /** The members have changed. */
   void members(Configuration configuration, QuorumSystem itsQuorums) {
-    quorums = configuration.passive().isEmpty() ? itsQuorums : null;
-    replicas = configuration.learners();
+    jury = Jury.of(configuration, itsQuorums);
+    peers.values().forEach(peer -> peer.laterEra = Optional.empty());
+  }
+
+  /** A peer whose log {@link #differs} has these members, in a later era than this node's. */
+  void laterEra(NodeId peer, Configuration configuration, QuorumSystem itsQuorums) {
+    peers.get(peer).laterEra = Optional.of(Jury.of(configuration, itsQuorums));
   }
 
   private void tick() {
-    if (replicas.contains(context.self())) { // an auxiliary sends nothing until it is asked
+    if (jury.replicas().contains(context.self())) { // an auxiliary sends nothing until it is asked
       for (NodeId id : configurations.learners()) {
         if (!id.equals(context.self())) {
           tell(id, log.last(), false);
@@ -157,7 +181,7 @@ final class LogComparison {
 
   /** Only two replicas report to each other without being asked. */
   boolean reportsRegularly(NodeId peer) {
-    return replicas.contains(peer) && replicas.contains(context.self());
+    return jury.replicas().contains(peer) && jury.replicas().contains(context.self());
   }
 
   /**
@@ -273,6 +297,7 @@ final class LogComparison {
   private void same(NodeId id, Peer peer, InstanceId upTo) {
     peer.sameUpTo = upTo;
     peer.side = new TreeSet<>();
+    peer.laterEra = Optional.empty();
     if (differing.remove(id)) {
       judge();
     }
@@ -314,11 +339,13 @@ final class LogComparison {
     boolean now = false;
     for (NodeId id : differing) {
       Peer peer = peers.get(id);
-      if (isQuorum(confirmed(peer.side))) {
+      Set<NodeId> theirs = confirmed(peer.side);
+      if (jury.isQuorum(theirs)
+          || peer.laterEra.filter(later -> later.isQuorum(theirs)).isPresent() && waitsInVain()) {
         events.accept(new LogDiverged(id, peer.differsAt));
         return;
       }
-      now |= !isQuorum(side(peer.differsAt));
+      now |= !jury.isQuorum(side(peer.differsAt));
     }
     if (now != waits) {
       waits = now;
@@ -336,10 +363,10 @@ final class LogComparison {
     return confirmed;
   }
 
-  /** Two sets without a common member cannot both be quorums here. */
-  private boolean isQuorum(Set<NodeId> those) {
-    return quorums == null
-        ? 2 * replicas.stream().filter(those::contains).count() > replicas.size()
-        : QuorumSystem.hasBothQuorums(quorums, those);
+  /** Whether this log would lack a quorum even if all silent replicas returned with it. */
+  private boolean waitsInVain() {
+    Set<NodeId> possible = new TreeSet<>(jury.replicas());
+    possible.removeAll(differing);
+    return !jury.isQuorum(possible);
   }
 }

@@ -180,6 +180,10 @@ public final class StoreChecks {
       logs.postpone(from, message);
       return false;
     }
+    if (message instanceof ReconfigMessage.ConfigurationActive told && hasOtherLog(from)
+        && passesEra(from, told)) {
+      logs.laterEra(from, told.configuration(), layers.quorums().apply(told.configuration()));
+    }
     return !hasOtherLog(from);
   }
 

@@ -291,6 +291,29 @@ class RareSituationsTest {
   }
 
   /**
+   * The old copy of n1 goes on with the auxiliary. The log of n2 is longer, so n2 sees the
+   * difference at once, and does not take the new era from n1.
+   */
+  @Test
+  void aReplicaStopsIfItsLogDiffersFromThatOfAQuorumOfALaterEra() {
+    Story lost = new Story(story -> {
+      story.copy(1, 2, 12.1);
+      story.powerFails(12);
+      story.at(12.2, story.node(1)::start);
+      story.decides(1, 16, 17, true);
+      story.at(17, () -> {
+        story.links.cut(new LinkSet().addBoth(1, 2));
+        story.node(2).start();
+      });
+      story.at(18.5, () -> assertThat(List.of(story.node(1).up(), story.node(2).up()))
+          .containsExactly(true, false));
+    });
+    SimulationReport report = of(VARIANTS.cheapPaxos(), 3, 19).script(lost, false).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    assertThat(lost.open).as("events that did not happen").isZero();
+  }
+
+  /**
    * Another leader may replace the first undecided entry while a later one is still chosen. If that
    * one were far ahead, the time would jump.
    */
