@@ -81,6 +81,12 @@ final class Backlog {
         : Optional.empty();
   }
 
+  /** Present if calls wait for the state machine. Catching up cannot end without it. */
+  Optional<String> slowMachine() {
+    MachineCalls calls = replica.machine().calls();
+    return calls.lagNanos() < LAG_NANOS ? Optional.empty() : Optional.of(calls.describeLag());
+  }
+
   private boolean lacks(Report due) {
     return broadcast.decided().before(due.progress().decided())
         || configurations.active().compareTo(due.progress().active()) < 0;

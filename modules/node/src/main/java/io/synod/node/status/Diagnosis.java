@@ -212,6 +212,8 @@ public final class Diagnosis {
   /** A problem that shows without any request. */
   private Optional<Finding> knownProblem() {
     return problemOfProtocol()
+        .map(problem -> problem.kind() != Kind.BEHIND ? problem
+            : problem.also(backlog.slowMachine().stream().toList()))
         .or(() -> backlog.machineBehind(leader()).map(text -> new Finding(Kind.BEHIND, text)))
         .or(vote::pending);
   }

@@ -84,6 +84,19 @@ class ServingReplicasTest {
   }
 
   @Test
+  void aRebuildThatWaitsForTheStateMachineSaysSo() {
+    run("multi-paxos", 12, story -> {
+      SimulatedNode n2 = story.node(2);
+      hang(story, 2, 7, 2);
+      story.at(3, () -> n2.event(
+          () -> n2.core().rebuild().from(story.node(1).id(), last -> {}, failure -> {})));
+      story.at(8.5, () -> assertThat(n2.process().problem()).get().asString()
+          .contains("is being rebuilt from n1", "the state machine of this node is"));
+      story.at(11.5, () -> assertThat(n2.process().problem()).isEmpty());
+    });
+  }
+
+  @Test
   void aMoveToNewNodesWaitsForEachOfTheirStateMachines() {
     run("multi-paxos", 64, story -> {
       hang(story, 1, 45, 4, 5);
