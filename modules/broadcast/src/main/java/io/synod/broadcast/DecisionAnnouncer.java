@@ -31,12 +31,20 @@ final class DecisionAnnouncer {
     this.awaitedUntil = context.clock().nanos();
   }
 
-  /** Called before the learner gets decisions of {@code ballot}: a message names one ballot. */
+  /** Called before the learner gets decisions of {@code ballot}. */
   void beforeDecisions(Ballot ballot) {
+    continuesIn(ballot);
+    announceIn = ballot;
+  }
+
+  /**
+   * The leader now uses {@code ballot}. A message reports only the decisions of its own ballot, so
+   * the followers would have to fetch the values of an earlier one, although they have them.
+   */
+  void continuesIn(Ballot ballot) {
     if (announceIn != null && !announceIn.equals(ballot)) {
       announce();
     }
-    announceIn = ballot;
   }
 
   /** A caller at another node waits for decisions. */

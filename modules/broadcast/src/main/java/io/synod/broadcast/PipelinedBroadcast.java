@@ -520,6 +520,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       proposer.propose();
     }
     marks.advance(learner.decided(), consensus.inFlight());
+    consensus.ballot().ifPresent(announcer::continuesIn);
     boolean piggybacked = consensus.flush();
     announcer.endOfTurn(piggybacked, changing);
     learner.endOfTurn();

@@ -22,6 +22,7 @@ final class FakeConsensus implements RoundBasedConsensus {
   private Consumer<ConsensusEvent> receiver = event -> { };
   private Status status = Status.IDLE;
   private Era era = Era.ZERO;
+  private Optional<Ballot> ballot = Optional.empty();
   private Runnable onSeen = () -> { };
   private InstanceId reported = InstanceId.NONE;
   private InstanceId next = InstanceId.NONE;
@@ -154,7 +155,11 @@ final class FakeConsensus implements RoundBasedConsensus {
 
   @Override
   public Optional<Ballot> ballot() {
-    return Optional.empty();
+    return ballot;
+  }
+
+  void continueIn(Ballot later) {
+    ballot = Optional.of(later);
   }
 
   @Override

@@ -406,6 +406,20 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void aProposalOfTheNextBallotDoesNotReportTheLastDecision() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
+    broadcast.broadcast(message(1));
+    broadcast.endOfTurn();
+    consensus.decideNext();
+    consensus.continueIn(MINE.nextForSameLeader());
+    broadcast.broadcast(message(2));
+    broadcast.endOfTurn();
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new Decided(MINE, at(1))),
+        new LayerHarness.Sent(N3, new Decided(MINE, at(1))));
+  }
+
+  @Test
   void decisionsAreSentAtOnceWhileCallersWaitAtOtherNodes() {
     PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
     broadcast.broadcast(message(1));
