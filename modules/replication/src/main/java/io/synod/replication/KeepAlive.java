@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * no commands: at most four in each session timeout, unless one is lost.
  */
 public final class KeepAlive {
-  /** An entry that has not been applied after this part of the timeout is sent again. */
+  /** An entry is sent again if the log lacks it after this part of the timeout. */
   private static final int RESEND_PART = 16;
 
   private final MachineSide machine;
@@ -69,7 +69,8 @@ public final class KeepAlive {
   /** Called regularly, between slices. */
   void check(long nowNanos) {
     long resend = TimeUnit.MILLISECONDS.toNanos(timeoutMillis()) / RESEND_PART;
-    if (sent.isEmpty() || nowNanos - clearedNanos >= resend) {
+    // An entry that waits for the state machine is not lost, and a copy would only add to the lag.
+    if (sent.isEmpty() || nowNanos - machine.calls().lagNanos() - clearedNanos >= resend) {
       clearedNanos = nowNanos;
       sent.clear();
     }

@@ -150,6 +150,16 @@ class IdleSessionsTest {
   }
 
   @Test
+  void aRenewalThatWaitsForTheStateMachineIsNotSentAgain() {
+    start(3, TIMEOUT);
+    node.nowMillis += DAY;
+    decide();
+    replica.machine().calls().decided(replica.applied().next());
+    pass(TIMEOUT / 2, () -> replica.keepAlive(SESSION));
+    assertThat(broadcast.take()).hasSize(1);
+  }
+
+  @Test
   void aSessionWithoutAnOwnerExpiresAlsoIfWritesAreRare() {
     start(3, TIMEOUT);
     replica.detach(SESSION, client);
