@@ -23,6 +23,8 @@ record LaggingMachines(Site site) {
   private static final long SECOND = EventSimulator.SECOND;
   /** A node notices a lag, and hands over, within this time. */
   private static final long NOTICED = 8 * SECOND;
+  /** Some elections give the leadership back to a member that an earlier phase has cut off. */
+  private static final long SETTLING = 3 * SECOND;
   /** From these a node learns what a command costs. Without them, replicas drift seconds apart. */
   private static final int FIRST_COMMANDS = 8;
 
@@ -30,6 +32,7 @@ record LaggingMachines(Site site) {
     site.run().faults().happened(FaultKind.LAGGING_MACHINE);
     Console console = site.console();
     console.requireService(3, "ManualWorks", "the cluster has no fault");
+    site.time().pass(SETTLING);
     SimulatedNode leader = console.awaitLeader();
     List<SimulatedNode> replicas = random.shuffled(console.replicas());
     switch (random.nextInt(3)) {
