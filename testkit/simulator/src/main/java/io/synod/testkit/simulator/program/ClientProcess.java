@@ -23,12 +23,14 @@ import java.util.function.Consumer;
  */
 public final class ClientProcess {
   static final long TIMEOUT = 700 * EventSimulator.MILLI;
+  private static final long LONGEST_TIMEOUT = 8 * TIMEOUT;
   private static final long LATE = 900 * EventSimulator.MILLI;
 
   private final Network network;
   private final SeededRandom random;
   private final SimulatedClock clock;
   private final Map<String, Integer> replicas = new TreeMap<>();
+  private long timeout = TIMEOUT;
   private long arrival;
   private long pausedUntil;
   private long deafUntil;
@@ -110,7 +112,14 @@ public final class ClientProcess {
     } else {
       network.after(arrival - network.now(), request);
     }
-    later(TIMEOUT, () -> end.accept(timedOut));
+    long waited = timeout;
+    later(waited, () -> {
+      // Without faults, a late answer means that the load exceeds what the cluster can do.
+      if (!result.isDone() && !network.isFaulty()) {
+        timeout = Math.max(timeout, Math.min(2 * waited, LONGEST_TIMEOUT));
+      }
+      end.accept(timedOut);
+    });
     return result;
   }
 
