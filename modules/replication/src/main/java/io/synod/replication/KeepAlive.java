@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * no commands: at most four in each session timeout, unless one is lost.
  */
 public final class KeepAlive {
-  /** An entry is sent again if the log lacks it after this part of the timeout. */
+  /** An entry that has not been applied after this part of the timeout may be lost. */
   private static final int RESEND_PART = 16;
 
   private final MachineSide machine;
@@ -68,9 +68,12 @@ public final class KeepAlive {
 
   /** Called regularly, between slices. */
   void check(long nowNanos) {
-    long resend = TimeUnit.MILLISECONDS.toNanos(timeoutMillis()) / RESEND_PART;
-    // An entry that waits for the state machine is not lost, and a copy would only add to the lag.
-    if (sent.isEmpty() || nowNanos - machine.calls().lagNanos() - clearedNanos >= resend) {
+    long timeout = TimeUnit.MILLISECONDS.toNanos(timeoutMillis());
+    // Copies of an entry that waits for the state machine would add to the lag. But no lag may
+    // hold back the next regular renewal.
+    long resend = Math.min(
+        timeout / RESEND_PART + machine.calls().lagNanos(), timeout / SessionTable.RENEWALS);
+    if (sent.isEmpty() || nowNanos - clearedNanos >= resend) {
       clearedNanos = nowNanos;
       sent.clear();
     }

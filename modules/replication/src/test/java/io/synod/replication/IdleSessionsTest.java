@@ -150,13 +150,13 @@ class IdleSessionsTest {
   }
 
   @Test
-  void aRenewalThatWaitsForTheStateMachineIsNotSentAgain() {
+  void whileTheStateMachineLagsARenewalIsSentOnlyFourTimesInEachTimeout() {
     start(3, TIMEOUT);
     node.nowMillis += DAY;
     decide();
     replica.machine().calls().decided(replica.applied().next());
-    pass(TIMEOUT / 2, () -> replica.keepAlive(SESSION));
-    assertThat(broadcast.take()).hasSize(1);
+    pass(TIMEOUT - 100, () -> replica.keepAlive(SESSION));
+    assertThat(broadcast.take()).hasSize(4);
   }
 
   @Test
