@@ -113,9 +113,10 @@ public final class ClientProcess {
       network.after(arrival - network.now(), request);
     }
     long waited = timeout;
+    boolean isAfterFaults = !network.isFaulty();
     later(waited, () -> {
       // Without faults, a late answer means that the load exceeds what the cluster can do.
-      if (!result.isDone() && !network.isFaulty()) {
+      if (!result.isDone() && isAfterFaults) {
         timeout = Math.max(timeout, Math.min(2 * waited, LONGEST_TIMEOUT));
       }
       end.accept(timedOut);
