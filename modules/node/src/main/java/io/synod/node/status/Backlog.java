@@ -81,7 +81,7 @@ final class Backlog {
         : Optional.empty();
   }
 
-  /** Present if calls wait for the state machine. Catching up cannot end without it. */
+  /** Present if the state machine lags by seconds. Catching up cannot end without it. */
   Optional<String> slowMachine() {
     MachineCalls calls = replica.machine().calls();
     return calls.lagNanos() < LAG_NANOS ? Optional.empty() : Optional.of(calls.describeLag());
