@@ -188,6 +188,20 @@ class LayerOraclesTest {
   }
 
   @Test
+  void aRestartedMemberMayTakeOverOnceWhenItBecomesACandidate() {
+    election.started(L2);
+    election.calm();
+    election.started(L1);
+    names(L1, N2);
+    names(L2, N2);
+    names(L1, N1);
+    names(L2, N1);
+    findings.green();
+    names(L2, N2);
+    findings.red(StableWhileHealthy.class, "agreed on n1");
+  }
+
+  @Test
   void aLateMemberMayFollowTheLeaderLater() {
     election.started(L1);
     election.started(L2);

@@ -1,5 +1,6 @@
 package io.synod.testkit.oracle.layer;
 
+import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.StartBallot;
@@ -15,17 +16,22 @@ import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.history.LeaderHistory;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A leader stays as long as there are no faults. After all faults have ended, including delayed
  * copies (or in a run without any), once all running nodes trust the same leader, none of them
  * changes its mind. Exception: a node that has just become a member of an era may still have to
- * learn whom the other members trust. A leader may also yield to a member that it prefers.
+ * learn whom the other members trust. A leader may also yield to a member that it prefers, or to a
+ * restarted one that was no candidate yet when the others agreed.
  */
 public final class StableWhileHealthy extends Oracle {
   private final LeaderHistory leaders;
   private final Map<NodeId, Era> eras = new TreeMap<>();
+  /** Members that were started in the calm, and whose heartbeats have not named them since. */
+  private final Set<NodeId> returning = new TreeSet<>();
   private Era latest = Era.ZERO;
   private Optional<NodeId> agreed = Optional.empty();
   private Era adopted = Era.ZERO;
@@ -46,6 +52,9 @@ public final class StableWhileHealthy extends Oracle {
   @Override
   public void started(NodeRun run) {
     agreed = Optional.empty();
+    if (calm) {
+      returning.add(run.node());
+    }
   }
 
   @Override
@@ -84,6 +93,10 @@ public final class StableWhileHealthy extends Oracle {
   @Override
   public void sent(NodeRun from, NodeId to, Message message) {
     super.sent(from, to, message);
+    if (message instanceof Alive alive && alive.epochs().containsKey(from.node())
+        && returning.remove(from.node())) {
+      agreed = Optional.empty();
+    }
     if (message instanceof CommonHeartbeat heartbeat && heartbeat.withdraws()
         && agreed.isPresent()) {
       exempted(Exemption.LEADER_IN_SWAP);
@@ -97,7 +110,9 @@ public final class StableWhileHealthy extends Oracle {
 
   @Override
   public void layer(NodeRun run, LayerEvent event) {
-    if (event instanceof LayerEvent.YieldedToPreferred) {
+    if (event instanceof LayerEvent.YieldedToPreferred
+        || event instanceof LayerEvent.LeaderChanged to
+            && to.leader().filter(returning::remove).isPresent()) {
       agreed = Optional.empty();
     }
     if (!calm || !(event instanceof LayerEvent.LeaderChanged changed)
