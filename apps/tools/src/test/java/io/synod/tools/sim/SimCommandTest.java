@@ -140,7 +140,7 @@ class SimCommandTest {
 
   @Test
   void mixturesThatFailAreGroupedShrunkAndRepeated() throws IOException {
-    assertThat(run("sim --mix --seeds 1-12 --faults none --sabotage time-cached --keep-going"
+    assertThat(run("sim --mix --seeds 1-24 --faults none --sabotage time-cached --keep-going"
         + " --shrink-runs 3 --json")).isEqualTo(1);
     JsonNode first = lastLine();
     assertThat(first.at("/causes/0/property").asText()).isEqualTo("NoStaleCachedRead");
