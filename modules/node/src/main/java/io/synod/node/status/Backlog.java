@@ -74,7 +74,7 @@ final class Backlog {
     boolean lacksLog = !replica.waitsForSkip() && replica.applied().before(broadcast.decided())
         && best(leader).map(now -> reports.ago(LAG_NANOS).orElse(now))
             .filter(due -> replica.applied().before(due.progress().decided())).isPresent();
-    return lacksLog || calls.lagNanos() >= LAG_NANOS
+    return lacksLog || slowMachine().isPresent()
         ? Optional.of(calls.describeLag() + ": it has applied " + replica.applied() + " of "
             + broadcast.decided() + " log entries. The node still votes. If this lasts, see the"
             + " stack trace in its log, or submit less")

@@ -52,7 +52,7 @@ final class LogComparison {
   private final Set<NodeId> differing = new TreeSet<>();
   /** Messages of nodes whose logs are not known well enough yet. */
   private final Map<NodeId, Postponed> postponed = new TreeMap<>();
-  private Jury jury = new Jury(List.of(), Optional.empty());
+  private ReplicaQuorums ownEra = new ReplicaQuorums(List.of(), Optional.empty());
   private boolean running;
   private boolean waits;
 
@@ -61,9 +61,10 @@ final class LogComparison {
    *
    * @param quorums empty with passive acceptors, which have no log; then a majority decides
    */
-  private record Jury(List<NodeId> replicas, Optional<QuorumSystem> quorums) {
-    static Jury of(Configuration era, QuorumSystem quorums) {
-      return new Jury(era.learners(), Optional.of(quorums).filter(any -> era.passive().isEmpty()));
+  private record ReplicaQuorums(List<NodeId> replicas, Optional<QuorumSystem> quorums) {
+    static ReplicaQuorums of(Configuration era, QuorumSystem quorums) {
+      return new ReplicaQuorums(
+          era.learners(), Optional.of(quorums).filter(any -> era.passive().isEmpty()));
     }
 
     /** Two sets without a common member cannot both be quorums here. */
@@ -91,7 +92,7 @@ final class LogComparison {
     private InstanceId differsAt;
     private Set<NodeId> side = new TreeSet<>();
     /** The peer's active era, if its log differs and that era is later than this node's. */
-    private Optional<Jury> laterEra = Optional.empty();
+    private Optional<ReplicaQuorums> laterEra = Optional.empty();
   }
 
   LogComparison(NodeContext context, ConfigurationSource configurations, LogDigests log,
@@ -116,17 +117,18 @@ final class LogComparison {
 
   /** The members have changed. */
   void members(Configuration configuration, QuorumSystem itsQuorums) {
-    jury = Jury.of(configuration, itsQuorums);
+    ownEra = ReplicaQuorums.of(configuration, itsQuorums);
     peers.values().forEach(peer -> peer.laterEra = Optional.empty());
   }
 
   /** A peer whose log {@link #differs} has these members, in a later era than this node's. */
   void laterEra(NodeId peer, Configuration configuration, QuorumSystem itsQuorums) {
-    peers.get(peer).laterEra = Optional.of(Jury.of(configuration, itsQuorums));
+    peers.get(peer).laterEra = Optional.of(ReplicaQuorums.of(configuration, itsQuorums));
   }
 
   private void tick() {
-    if (jury.replicas().contains(context.self())) { // an auxiliary sends nothing until it is asked
+    // An auxiliary sends nothing until it is asked.
+    if (ownEra.replicas().contains(context.self())) {
       for (NodeId id : configurations.learners()) {
         if (!id.equals(context.self())) {
           tell(id, log.last(), false);
@@ -181,7 +183,7 @@ final class LogComparison {
 
   /** Only two replicas report to each other without being asked. */
   boolean reportsRegularly(NodeId peer) {
-    return jury.replicas().contains(peer) && jury.replicas().contains(context.self());
+    return ownEra.replicas().contains(peer) && ownEra.replicas().contains(context.self());
   }
 
   /**
@@ -340,12 +342,12 @@ final class LogComparison {
     for (NodeId id : differing) {
       Peer peer = peers.get(id);
       Set<NodeId> theirs = confirmed(peer.side);
-      if (jury.isQuorum(theirs)
+      if (ownEra.isQuorum(theirs)
           || peer.laterEra.filter(later -> later.isQuorum(theirs)).isPresent() && waitsInVain()) {
         events.accept(new LogDiverged(id, peer.differsAt));
         return;
       }
-      now |= !jury.isQuorum(side(peer.differsAt));
+      now |= !ownEra.isQuorum(side(peer.differsAt));
     }
     if (now != waits) {
       waits = now;
@@ -365,8 +367,8 @@ final class LogComparison {
 
   /** Whether this log would lack a quorum even if all silent replicas returned with it. */
   private boolean waitsInVain() {
-    Set<NodeId> possible = new TreeSet<>(jury.replicas());
+    Set<NodeId> possible = new TreeSet<>(ownEra.replicas());
     possible.removeAll(differing);
-    return !jury.isQuorum(possible);
+    return !ownEra.isQuorum(possible);
   }
 }
