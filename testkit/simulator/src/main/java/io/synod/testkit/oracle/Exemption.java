@@ -31,6 +31,8 @@ public enum Exemption {
   LEADER_OF_LATE_MEMBER,
   /** The common election of a swap ends after the last fault, which may change the leader. */
   LEADER_IN_SWAP,
+  /** A restarted member may take over in an election that need not keep a working leader. */
+  LEADER_AFTER_RESTART,
   /** Two reads of the register are not compared, because read quorums need not intersect. */
   DISJOINT_READS,
   /** A read under a lease may be stale, because clocks exceed their bound. */

@@ -62,15 +62,16 @@ public final class Oracles {
    * The default oracles, including the ghost state at its place in the order.
    *
    * @param initialQuorums the quorums of the first era
+   * @param election the name of the election's plugin
    */
   public static List<Observer> all(ViolationReporter reporter, BallotHistory ledger,
-      QuorumSystem initialQuorums, Settings settings) {
+      QuorumSystem initialQuorums, Settings settings, String election) {
     List<Observer> all = new ArrayList<>();
     addPcon(all, reporter, ledger);
     addEras(all, reporter, new ConfigurationHistory(ledger, Reconfigurations.inLog()));
     all.add(ledger);
     all.add(new DecidedIsChosen(reporter, ledger));
-    addLayers(all, reporter, ledger, LeaderQuorums.readsMeet(initialQuorums));
+    addLayers(all, reporter, ledger, LeaderQuorums.readsMeet(initialQuorums), election);
     addClients(all, reporter);
     all.add(new QuietWhenIdle(reporter, Periods.of(settings)));
     return List.copyOf(all);
@@ -109,8 +110,8 @@ public final class Oracles {
   }
 
   /** Register, consensus, election and total order broadcast, at their interfaces. */
-  private static void addLayers(
-      List<Observer> all, ViolationReporter reporter, BallotHistory ledger, boolean readsMeet) {
+  private static void addLayers(List<Observer> all, ViolationReporter reporter,
+      BallotHistory ledger, boolean readsMeet, String election) {
     RegisterHistory registers = new RegisterHistory();
     LeaderHistory leaders = new LeaderHistory();
     all.add(new ReadWriteAbort(reporter, registers));
@@ -124,7 +125,7 @@ public final class Oracles {
     all.add(new Termination(reporter, ledger));
     all.add(leaders);
     all.add(new EventuallyOneLeader(reporter, leaders));
-    all.add(new StableWhileHealthy(reporter, leaders));
+    all.add(new StableWhileHealthy(reporter, leaders, election));
     all.add(new OneLeaseholder(reporter));
     all.add(new TotalOrder(reporter));
   }

@@ -31,6 +31,7 @@ import io.synod.testkit.oracle.layer.OneLeaseholder;
 import io.synod.testkit.oracle.layer.StableWhileHealthy;
 import io.synod.testkit.oracle.layer.Termination;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -44,9 +45,12 @@ class LayerOraclesTest {
   private final BallotHistory ledger = Recorded.ledger();
   private final Termination termination = new Termination(findings, ledger);
   private final LeaderHistory leaders = new LeaderHistory();
-  private final Observers election = new Observers(List.of(
-      leaders, new EventuallyOneLeader(findings, leaders),
-      new StableWhileHealthy(findings, leaders)));
+  private Observers election = oraclesOf("omega");
+
+  private Observers oraclesOf(String name) {
+    return new Observers(List.of(leaders, new EventuallyOneLeader(findings, leaders),
+        new StableWhileHealthy(findings, leaders, name)));
+  }
 
   private void begin(NodeRun run, Ballot ballot) {
     termination.sent(run, N1, new Prepare(ballot, Era.ZERO, at(1)));
@@ -187,13 +191,38 @@ class LayerOraclesTest {
     findings.red(StableWhileHealthy.class, "agreed on n1");
   }
 
-  @Test
-  void aRestartedMemberMayTakeOverOnceWhenItBecomesACandidate() {
+  private void allAgreeOnN2AfterTheRestartOfN1() {
     election.started(L2);
     election.calm();
     election.started(L1);
     names(L1, N2);
     names(L2, N2);
+  }
+
+  @Test
+  void aRestartedMemberMustNotDeposeTheLeaderOfOmega() {
+    allAgreeOnN2AfterTheRestartOfN1();
+    names(L1, N1);
+    findings.red(StableWhileHealthy.class, "agreed on n2");
+  }
+
+  @Test
+  void theFirstHeartbeatOfARestartedCandidateMayUnsettleTheOthers() {
+    election = oraclesOf("plain");
+    allAgreeOnN2AfterTheRestartOfN1();
+    election.sent(L1, N2, new Alive(Map.of(N1, 1L), Optional.empty()));
+    names(L2, null);
+    names(L2, N2);
+    findings.green();
+    election.sent(L1, N2, new Alive(Map.of(N1, 1L), Optional.empty()));
+    names(L2, null);
+    findings.red(StableWhileHealthy.class, "agreed on n2");
+  }
+
+  @Test
+  void aRestartedMemberMayTakeOverOnceWhenItBecomesACandidate() {
+    election = oraclesOf("plain");
+    allAgreeOnN2AfterTheRestartOfN1();
     names(L1, N1);
     names(L2, N1);
     findings.green();

@@ -14,6 +14,7 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Oracle;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.history.LeaderHistory;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,11 +25,14 @@ import java.util.TreeSet;
  * A leader stays as long as there are no faults. After all faults have ended, including delayed
  * copies (or in a run without any), once all running nodes trust the same leader, none of them
  * changes its mind. Exception: a node that has just become a member of an era may still have to
- * learn whom the other members trust. A leader may also yield to a member that it prefers, or to a
- * restarted one that was no candidate yet when the others agreed.
+ * learn whom the other members trust. A leader may also yield to a member that it prefers. Unless
+ * the election promises that a working leader stays, a restarted member may take over once.
  */
 public final class StableWhileHealthy extends Oracle {
+  private static final List<String> KEEP_THEIR_LEADER = List.of("omega", "quorum-connected");
+
   private final LeaderHistory leaders;
+  private final boolean keepsLeader;
   private final Map<NodeId, Era> eras = new TreeMap<>();
   /** Members that were started in the calm, and whose heartbeats have not named them since. */
   private final Set<NodeId> returning = new TreeSet<>();
@@ -37,10 +41,15 @@ public final class StableWhileHealthy extends Oracle {
   private Era adopted = Era.ZERO;
   private boolean calm;
 
-  /** Reports to {@code reporter}; must see an event after {@code leaders} do. */
-  public StableWhileHealthy(ViolationReporter reporter, LeaderHistory leaders) {
+  /**
+   * Reports to {@code reporter}; must see an event after {@code leaders} do.
+   *
+   * @param election the name of the election's plugin
+   */
+  public StableWhileHealthy(ViolationReporter reporter, LeaderHistory leaders, String election) {
     super(reporter);
     this.leaders = leaders;
+    this.keepsLeader = KEEP_THEIR_LEADER.contains(election);
   }
 
   @Override
@@ -52,7 +61,7 @@ public final class StableWhileHealthy extends Oracle {
   @Override
   public void started(NodeRun run) {
     agreed = Optional.empty();
-    if (calm) {
+    if (calm && !keepsLeader) {
       returning.add(run.node());
     }
   }
@@ -93,13 +102,20 @@ public final class StableWhileHealthy extends Oracle {
   @Override
   public void sent(NodeRun from, NodeId to, Message message) {
     super.sent(from, to, message);
-    if (message instanceof Alive alive && alive.epochs().containsKey(from.node())
-        && returning.remove(from.node())) {
-      agreed = Optional.empty();
+    if (message instanceof Alive alive && alive.epochs().containsKey(from.node())) {
+      isCandidate(from.node());
     }
     if (message instanceof CommonHeartbeat heartbeat && heartbeat.withdraws()
         && agreed.isPresent()) {
       exempted(Exemption.LEADER_IN_SWAP);
+      agreed = Optional.empty();
+    }
+  }
+
+  /** The others may have agreed while a restarted member was no candidate yet. */
+  private void isCandidate(NodeId node) {
+    if (returning.remove(node) && agreed.isPresent()) {
+      exempted(Exemption.LEADER_AFTER_RESTART);
       agreed = Optional.empty();
     }
   }
@@ -110,10 +126,10 @@ public final class StableWhileHealthy extends Oracle {
 
   @Override
   public void layer(NodeRun run, LayerEvent event) {
-    if (event instanceof LayerEvent.YieldedToPreferred
-        || event instanceof LayerEvent.LeaderChanged to
-            && to.leader().filter(returning::remove).isPresent()) {
+    if (event instanceof LayerEvent.YieldedToPreferred) {
       agreed = Optional.empty();
+    } else if (event instanceof LayerEvent.LeaderChanged to) {
+      to.leader().ifPresent(this::isCandidate);
     }
     if (!calm || !(event instanceof LayerEvent.LeaderChanged changed)
         || !leaders.isMember(run.node())) {

@@ -108,7 +108,8 @@ final class SimulatedGroup implements ViolationReporter {
       ledger.onChosen(recorder);
     });
     first.founders().forEach(copy -> everyCopy.put(copy.id(), copy));
-    all.addAll(Oracles.all(this, ledger, variant.quorums(initial), variant.settings()));
+    all.addAll(Oracles.all(
+        this, ledger, variant.quorums(initial), variant.settings(), variant.election().name()));
     boolean alone = VariantTraits.of(variant).mayLeadAlone() || world.run.changesVariant();
     if (alone) {
       all.add(new ClocksSetWhileRunning(clocks::get));

@@ -266,7 +266,8 @@ public final class NodeCluster implements Subject {
     if (VariantTraits.of(variant).hasAuxiliaries() && !VariantTraits.of(variant).hasWitnesses()) {
       all.add(new AuxiliaryStaysSmall(findings, eras, simulator::now));
     }
-    all.addAll(Oracles.all(findings, ledger, initialQuorums, variant.settings()));
+    all.addAll(Oracles.all(
+        findings, ledger, initialQuorums, variant.settings(), variant.election().name()));
     all.add(deadlines);
     options.onDisk().ifPresent(any -> all.add(new FilesUsed(findings)));
     all.add(new ChainUsed(findings));
