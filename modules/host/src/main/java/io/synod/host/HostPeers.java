@@ -199,10 +199,13 @@ final class HostPeers {
     return peer != null && peer.last != null && isForeign(peer.last);
   }
 
-  /** Whether this host, or one that has called it, belongs to a cluster. */
+  /**
+   * Whether this host, or one that has called it, belongs to a cluster. A replica of the master has
+   * the directory before its own host has copied it.
+   */
   boolean knowsCluster() {
-    return entries.origin() != 0
-        || peers.values().stream().anyMatch(peer -> peer.last != null && peer.last.origin() != 0);
+    return entries.origin() != 0 || peers.values().stream().anyMatch(
+        peer -> peer.last != null && (peer.last.origin() != 0 || peer.last.masterVersion() > 0));
   }
 
   private static Optional<PeerAddress> address(HostMessage.Heartbeat beat) {
