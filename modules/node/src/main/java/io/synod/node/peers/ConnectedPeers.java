@@ -101,7 +101,7 @@ public final class ConnectedPeers {
    * Called every second. All members that this node knows may have been replaced while it was
    * stopped. If it hears none of them, it must accept messages of other nodes. So must a node that
    * is {@code founding} a cluster or has founded a small one: it may have forgotten members.
-   * Members that do not answer are told the current members.
+   * Members that do not report are told the current members.
    */
   public void check(boolean founding) {
     eras.forgetFormerMembers();
@@ -114,9 +114,10 @@ public final class ConnectedPeers {
     // An emptied founder serves until it is told. It may be the fixed leader, or hold up phase 1.
     boolean leaderTells = !broadcast.leading() && election.leader()
         .filter(leader -> !leader.equals(context.self()) && !silent.contains(leader)).isPresent();
-    if (isMember() && !isAuxiliary() && !leaderTells) {
-      // Just after a start nobody is heard yet, and no log is compared.
-      silent.stream().filter(detector::isSilent).forEach(eras::remind);
+    // Just after a start nobody is heard yet, and no log is compared.
+    if (isMember() && !isAuxiliary() && !leaderTells && detector.hasListened()) {
+      // An emptied member that is not in its own list answers questions, but sends no reports.
+      others.stream().filter(id -> !detector.isAlive(id)).forEach(eras::remind);
     }
     // Also in phase 1: a restarted auxiliary that has missed the era waits for former acceptors.
     if (election.leader().equals(Optional.of(context.self()))

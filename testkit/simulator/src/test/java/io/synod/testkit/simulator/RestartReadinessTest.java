@@ -10,6 +10,7 @@ import io.synod.testkit.simulator.network.LinkSet;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,26 @@ class RestartReadinessTest {
       plot.at(12.9, () -> assertThat(outcome).singleElement()
           .isInstanceOf(ChangeOutcome.Refused.class).asString().contains("at elsewhere:1"));
     }));
+  }
+
+  /** Its timers may always fire too long after a message for it to count them as answers. */
+  @ParameterizedTest
+  @ValueSource(doubles = {5.02, 5.07})
+  void anEmptiedLearnerThatIsNoFounderRejoinsAnIdleCluster(double restart) {
+    Story story = new Story(plot -> {
+      plot.change(1, 1, new Change.Add(Seat.parse("n4@n4:1=learner")));
+      plot.at(3, () -> plot.workload.idle(true));
+      plot.at(restart, () -> plot.restartEmpty(4));
+      plot.at(9.9, () -> {
+        assertThat(plot.node(4).process().problem()).isEmpty();
+        plot.workload.idle(false);
+      });
+    });
+    Variants variants = new Variants();
+    SimulationReport report = Simulation.of(variants.electing(variants.multiPaxos(), "fixed"))
+        .nodes(3).candidates(4).seconds(11).faults(Set.of()).script(story, false).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    assertThat(story.open).as("events that did not happen").isZero();
   }
 
   private static void emptied(SimulatedNode node) {
