@@ -342,7 +342,7 @@ public final class NodeCore implements MessageHandler {
   private void onLeader(Optional<NodeId> leader) {
     boolean self = leader.equals(Optional.of(layers.context().self()));
     leader.ifPresent(peers.connected()::leads);
-    leader.ifPresent(leadership::onLeader);
+    leader.ifPresentOrElse(leadership::onLeader, leadership::onNoLeader);
     replication.time().leader(self);
     layers.broadcast().lead(self);
     store.serve();

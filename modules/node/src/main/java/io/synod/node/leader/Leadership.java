@@ -79,7 +79,12 @@ public final class Leadership implements Handover {
   private Optional<Term> term = Optional.empty();
   private boolean isCandidate;
 
-  private record Term(NodeId leader, long since, boolean wasAsked) {}
+  /** {@code leftLagging}: its state machine lagged when it left, and no other node leads yet. */
+  private record Term(NodeId leader, long since, boolean wasAsked, boolean leftLagging) {
+    Term leftLagging(boolean lags) {
+      return new Term(leader, since, wasAsked, lags);
+    }
+  }
 
   /**
    * Nothing happens before {@link #start}.
@@ -225,18 +230,25 @@ public final class Leadership implements Handover {
   public void onLeader(NodeId leader) {
     preferred.beginAgain();
     if (term.filter(last -> last.leader().equals(leader)).isPresent()) {
+      term = term.map(last -> last.leftLagging(false));
       return;
     }
     long now = context.clock().nanos();
     term.filter(last -> last.wasAsked() || preferred.preference().prefers(last.leader(), leader))
         .ifPresent(last -> probation(last.leader()).lost(now - last.since()));
-    term.filter(last -> machines.lagsNotably(last.leader()) && !machines.lagsNotably(leader))
+    term.filter(last -> last.leftLagging() || machines.lagsNotably(last.leader()))
+        .filter(last -> !machines.lagsNotably(leader))
         .ifPresent(last -> patience.handedOver(now - last.since()));
     patience.termBegins(now);
-    term = Optional.of(new Term(leader, now, asked.equals(Optional.of(leader))));
+    term = Optional.of(new Term(leader, now, asked.equals(Optional.of(leader)), false));
     asked = Optional.empty();
     probations.keySet().retainAll(active().ids());
     askedAt.keySet().retainAll(active().ids());
+  }
+
+  /** The leader may catch up before the next one is elected, which a lease can delay. */
+  public void onNoLeader() {
+    term = term.map(last -> last.leftLagging(machines.lagsNotably(last.leader())));
   }
 
   /** In a host: call it in each round in which the leader may change. */

@@ -7,6 +7,7 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,6 +174,44 @@ class ServingReplicasTest {
         leaders.get(2).speed().hang(5 * SECOND);
       });
       story.at(45.9, () -> assertThat(leaders).hasSize(4));
+    });
+  }
+
+  /** The successor asks for the lease with its next heartbeat. */
+  @ParameterizedTest
+  @ValueSource(ints = {470, 530, 610})
+  void theWorkOfALeaderEndsAlsoIfItCatchesUpBeforeTheNextHasTheLease(int beatMillis) {
+    Story story = new Story(plot -> {
+      List<Boolean> finished = new ArrayList<>();
+      workWhileLeading(plot, 6, finished);
+      plot.at(24, () -> assertThat(finished).containsExactly(false, true));
+    });
+    Variants variants = new Variants();
+    Variant leased = variants.electing(variants.multiPaxos(), "lease")
+        .with("synod.election.heartbeat", Duration.ofMillis(beatMillis))
+        .with("synod.election.timeout", Duration.ofSeconds(2))
+        .with("synod.election.lease", Duration.ofSeconds(3));
+    SimulationReport report = Simulation.of(leased).nodes(3).seconds(25).faults(Set.of())
+        .load(2, 200).script(story, false).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    assertThat(story.open).as("events that did not happen").isZero();
+  }
+
+  /** Each leader hangs for 3.5 s, but only while it leads, until one has got through that. */
+  private static void workWhileLeading(Story story, double from, List<Boolean> finished) {
+    Supplier<Optional<SimulatedNode>> next =
+        () -> IntStream.of(1, 2, 3).mapToObj(story::node).filter(SimulatedNode::leading).findAny();
+    story.when(from, () -> next.get().isPresent(), () -> {
+      SimulatedNode leader = next.get().orElseThrow();
+      double end = story.now() + 3.5;
+      leader.speed().hang(60 * SECOND);
+      story.when(story.now(), () -> !leader.leading() || story.now() >= end, () -> {
+        leader.speed().heal();
+        finished.add(leader.leading());
+        if (!leader.leading()) {
+          workWhileLeading(story, story.now(), finished);
+        }
+      });
     });
   }
 
