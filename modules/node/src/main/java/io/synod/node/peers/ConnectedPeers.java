@@ -114,7 +114,7 @@ public final class ConnectedPeers {
     // An emptied founder serves until it is told. It may be the fixed leader, or hold up phase 1.
     boolean leaderTells = !broadcast.leading() && election.leader()
         .filter(leader -> !leader.equals(context.self()) && !silent.contains(leader)).isPresent();
-    // Just after a start nobody is heard yet, and no log is compared.
+    // Just after its start, this node has received no reports and has compared no logs.
     if (isMember() && !isAuxiliary() && !leaderTells && detector.hasListened()) {
       // An emptied member that is not in its own list answers questions, but sends no reports.
       others.stream().filter(id -> !detector.isAlive(id)).forEach(eras::remind);

@@ -103,7 +103,7 @@ public final class StableWhileHealthy extends Oracle {
   public void sent(NodeRun from, NodeId to, Message message) {
     super.sent(from, to, message);
     if (message instanceof Alive alive && alive.epochs().containsKey(from.node())) {
-      isCandidate(from.node());
+      onCandidate(from.node());
     }
     if (message instanceof CommonHeartbeat heartbeat && heartbeat.withdraws()
         && agreed.isPresent()) {
@@ -113,7 +113,7 @@ public final class StableWhileHealthy extends Oracle {
   }
 
   /** The others may have agreed while a restarted member was no candidate yet. */
-  private void isCandidate(NodeId node) {
+  private void onCandidate(NodeId node) {
     if (returning.remove(node) && agreed.isPresent()) {
       exempted(Exemption.LEADER_AFTER_RESTART);
       agreed = Optional.empty();
@@ -129,7 +129,7 @@ public final class StableWhileHealthy extends Oracle {
     if (event instanceof LayerEvent.YieldedToPreferred) {
       agreed = Optional.empty();
     } else if (event instanceof LayerEvent.LeaderChanged to) {
-      to.leader().ifPresent(this::isCandidate);
+      to.leader().ifPresent(this::onCandidate);
     }
     if (!calm || !(event instanceof LayerEvent.LeaderChanged changed)
         || !leaders.isMember(run.node())) {
