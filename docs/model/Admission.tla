@@ -3,7 +3,7 @@
    both be admitted as its first store. See "Stores that have lost data" in protocol.md. *)
 EXTENDS Integers, FiniteSets
 CONSTANT Broken
-VARIABLES peer,      \* for each other member: its store is "first", "empty", or "named" by a change of members
+VARIABLES peer,      \* for each other member: its store is "first", "empty", or "named": by a change of members, or as a learner
           seen,      \* the store of the member that a peer has met first, or 0
           forced,    \* the same on the peer's disk
           store,     \* the member's current store: 1 or 2

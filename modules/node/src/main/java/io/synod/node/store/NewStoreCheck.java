@@ -302,7 +302,9 @@ final class NewStoreCheck {
    * their disks, one after the other, an emptied member would vote again.
    */
   private boolean hasForgotten(NodeId peer) {
+    // No era names a learner's store, so a new one in a running cluster counts as a replacement.
     boolean initial = isAdmitted() || active.get().member(context.self())
+        .filter(self -> self.role() != Role.LEARNER || !founding.isTooLate())
         .filter(self -> self.incarnation().equals(Incarnation.FIRST_STORE)).isPresent();
     return remembered && !initial && !seenStores.containsKey(peer) && isProcess(peer);
   }

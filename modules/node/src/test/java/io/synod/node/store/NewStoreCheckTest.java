@@ -14,6 +14,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.peers.PeerNetwork;
@@ -104,6 +105,47 @@ class NewStoreCheckTest {
     assertThat(check.seenStores()).isEmpty();
     assertThat(harness.takeSent()).containsExactly(
         new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FIRST_STORE)));
+  }
+
+  @Test
+  void theNewStoreOfALearnerConfirmsNoFirstStore() {
+    NewStoreCheck check = of(3);
+    check.start();
+    becomeLearner(check);
+    check.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(check.seenStores()).isEmpty();
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FIRST_STORE)));
+  }
+
+  @Test
+  void aFirstStoreThatHasBecomeALearnerConfirmsALateFounder() {
+    NewStoreCheck check = of(3);
+    check.recover(new DurableRecord.StoreConfirmed());
+    check.start();
+    becomeLearner(check);
+    check.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(harness.takeSent())
+        .containsExactly(new LayerHarness.Sent(N2, new KnownStore(OTHER, OTHER)));
+  }
+
+  /** Otherwise a peer whose list makes it an acceptor would be told that its own disk is lost. */
+  @Test
+  void aLearnerOfANewClusterAwaitsFirstStores() {
+    active = withThisNodeAsLearner();
+    assertThat(of(3).awaitsFirstStoreOf(N2)).isTrue();
+  }
+
+  private void becomeLearner(NewStoreCheck check) {
+    active = withThisNodeAsLearner();
+    check.members(active);
+    harness.takeSent();
+  }
+
+  private Configuration withThisNodeAsLearner() {
+    return active.members(active.members().stream().map(member -> member.id().equals(N1)
+        ? new Member(N1, Incarnation.FIRST_STORE, member.acceptor(), Role.LEARNER) : member)
+        .toList());
   }
 
   @Test
