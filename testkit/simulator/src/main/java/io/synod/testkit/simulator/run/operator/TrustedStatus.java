@@ -34,6 +34,10 @@ record TrustedStatus(Site site) {
   /** As many acceptors fail as the leader says that it tolerates. */
   void run() {
     site.replaceDamagedStores();
+    if (site.console().named(site.console().active().acceptors()).stream()
+        .anyMatch(node -> node.up() && !node.votes())) {
+      site.time().pass(STEADY); // it may have lost its disk a moment ago
+    }
     site.console().requireReadyOnesServe();
     failTolerated(site.console().awaitLeader(), List.of(),
         site.run().simulator().stream("trusted status"));
