@@ -23,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,8 +42,13 @@ final class ReaderShell implements AutoCloseable {
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
-  private static final Pattern NOT_YET_MEMBER =
-      Pattern.compile("(?m)^UNAVAILABLE nothing was done: \\S+ is not a member");
+  /**
+   * Answers after which a reader tries again. A change of members ends when a quorum knows it, so a
+   * new member may know it a bit later. And on a busy machine, a change may lose its leader.
+   */
+  private static final Pattern TRY_AGAIN = Pattern.compile(
+      "(?m)^UNAVAILABLE nothing was done: \\S+ is not a member"
+      + "|^synod: .*no quorum of the acceptors answers the leader");
   private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
   private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
   /** A command that names no file and has nothing for the shell to expand. */
@@ -114,21 +121,25 @@ final class ReaderShell implements AutoCloseable {
   }
 
   private static String runInThisJvm(String arguments) {
-    ChildProcess.Result result = ThisJvm.synod(arguments.split(" +", -1));
+    ChildProcess.Result result =
+        persistently(() -> ThisJvm.synod(arguments.split(" +", -1)), ChildProcess.Result::err);
     String printed = result.err() + result.out();
     assertThat(result.exit()).as("%s: %s", arguments, printed).isZero();
     assertThat(printed).doesNotContainPattern(REFUSED);
     return printed;
   }
 
-  /** A change of members ends when a quorum knows it, so a new member may know it a bit later. */
   private String runInShell(String line) {
-    Predicate<String> tooEarly = NOT_YET_MEMBER.asPredicate();
-    String first = enter(line);
-    String printed = !tooEarly.test(first) ? first : await().atMost(ChildProcess.TIMEOUT)
-        .pollInSameThread().until(() -> enter(line), tooEarly.negate());
+    String printed = persistently(() -> enter(line), Function.identity());
     assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
     return printed;
+  }
+
+  private static <T> T persistently(Supplier<T> command, Function<T, String> printed) {
+    Predicate<T> isFinal = result -> !TRY_AGAIN.matcher(printed.apply(result)).find();
+    T first = command.get();
+    return isFinal.test(first) ? first
+        : await().atMost(ChildProcess.TIMEOUT).pollInSameThread().until(command::get, isFinal);
   }
 
   private String enter(String line) {

@@ -175,6 +175,15 @@ public final class ServersInProcess extends InProcessCluster<Program.Running> {
     return run(all);
   }
 
+  /**
+   * Runs {@code synod members}, which must succeed. On a busy machine, a leader may have suspended
+   * a member that runs; some changes are refused until that member has its vote back.
+   */
+  public void change(NodeId id, String... arguments) {
+    Waiting.until(() -> at(id, "members", arguments),
+        result -> !result.text().contains("have lost their votes after a failure")).succeeded();
+  }
+
   /** Fails unless the answer is 200. */
   public JsonNode get(NodeId id, String path) {
     return admins.computeIfAbsent(admin(id), address -> clientsUseTls

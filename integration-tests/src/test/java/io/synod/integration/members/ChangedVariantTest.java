@@ -34,7 +34,7 @@ class ChangedVariantTest {
       throws Exception {
     try (OperatedCluster cluster = new OperatedCluster(withMaster(from), directory, false)) {
       cluster.start();
-      cluster.servers.at(cluster.first(), "members", "variant", to).succeeded();
+      cluster.servers.change(cluster.first(), "variant", to);
       cluster.edit("synod.variant", inFiles);
 
       Procedures procedures = new Procedures(cluster);

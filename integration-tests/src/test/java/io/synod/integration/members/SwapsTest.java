@@ -229,8 +229,7 @@ class SwapsTest {
   }
 
   private void variant(String name, List<Seat> seats) {
-    servers.at(leader(), "members", "variant", name, "--members", RealCluster.text(seats))
-        .succeeded();
+    servers.change(leader(), "variant", name, "--members", RealCluster.text(seats));
     eventuallyInParallel(() ->
         assertThat(servers.get(leader(), "/members").path("members").findValuesAsText("role"))
         .containsExactlyInAnyOrderElementsOf(
@@ -299,7 +298,7 @@ class SwapsTest {
 
   private void members(String change, String... values) {
     for (String value : values) {
-      load.during(() -> servers.at(leader(), "members", change, value).succeeded());
+      load.during(() -> servers.change(leader(), change, value));
     }
   }
 
