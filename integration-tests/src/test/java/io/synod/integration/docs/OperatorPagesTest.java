@@ -43,10 +43,7 @@ class OperatorPagesTest extends PageTest {
 
   @Test
   void hostsWithShardsServeRedisClusterClients() {
-    List<String> commands = Section.SHARDS.commands();
-    shell.run(commands.subList(0, 3));
-    shell.runUntil("redis-cli -p 6361 cluster info", "cluster_state:ok");
-    shell.run(commands.subList(3, commands.size()));
+    shell.run(Section.SHARDS.commands());
     shell.runUntil("redis-cli -c -p 6364 get greeting", "hello");
     assertThat(shell.run(Section.BACKUP_OF_HOSTS.commands())).contains("16 of 16");
     shell.run("kill -9 $(jobs -p); wait");

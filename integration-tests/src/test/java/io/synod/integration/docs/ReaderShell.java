@@ -9,6 +9,7 @@ import io.synod.integration.harness.Examples;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
 import io.synod.integration.harness.ThisJvm;
+import io.synod.integration.harness.Waiting;
 import io.synod.integration.packaging.PublishedArtifacts;
 import io.synod.integration.packaging.ThisBuild;
 import io.synod.testkit.cluster.FreePorts;
@@ -23,9 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,10 +42,12 @@ final class ReaderShell implements AutoCloseable {
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
   /**
    * Answers after which a reader tries again. A change of members ends when a quorum knows it, so a
-   * new member may know it a bit later. And on a busy machine, a change may lose its leader.
+   * new member may know it a bit later. And on a busy machine, a change may lose its leader, and a
+   * request may wait for a new leader or a new shard until its time is up.
    */
   private static final Pattern TRY_AGAIN = Pattern.compile(
-      "(?m)^UNAVAILABLE nothing was done: \\S+ is not a member"
+      "(?m)^UNAVAILABLE nothing was done: (\\S+ is not a member|no answer within)"
+      + "|^(TIMEOUT|TRYAGAIN|CLUSTERDOWN) "
       + "|^synod: .*no quorum of the acceptors answers the leader");
   private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
   private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
@@ -121,8 +121,8 @@ final class ReaderShell implements AutoCloseable {
   }
 
   private static String runInThisJvm(String arguments) {
-    ChildProcess.Result result =
-        persistently(() -> ThisJvm.synod(arguments.split(" +", -1)), ChildProcess.Result::err);
+    ChildProcess.Result result = Waiting.until(
+        () -> ThisJvm.synod(arguments.split(" +", -1)), attempt -> isFinal(attempt.err()));
     String printed = result.err() + result.out();
     assertThat(result.exit()).as("%s: %s", arguments, printed).isZero();
     assertThat(printed).doesNotContainPattern(REFUSED);
@@ -130,16 +130,13 @@ final class ReaderShell implements AutoCloseable {
   }
 
   private String runInShell(String line) {
-    String printed = persistently(() -> enter(line), Function.identity());
+    String printed = Waiting.until(() -> enter(line), ReaderShell::isFinal);
     assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
     return printed;
   }
 
-  private static <T> T persistently(Supplier<T> command, Function<T, String> printed) {
-    Predicate<T> isFinal = result -> !TRY_AGAIN.matcher(printed.apply(result)).find();
-    T first = command.get();
-    return isFinal.test(first) ? first
-        : await().atMost(ChildProcess.TIMEOUT).pollInSameThread().until(command::get, isFinal);
+  private static boolean isFinal(String printed) {
+    return !TRY_AGAIN.matcher(printed).find();
   }
 
   private String enter(String line) {
