@@ -101,6 +101,19 @@ final class Chain {
     return false;
   }
 
+  /**
+   * Whether an acceptor has joined behind a 2a that is still under way. It got that value directly,
+   * and would fetch it again if it had to wait for the chain to tell it the decision.
+   */
+  boolean holdsUpDecisions() {
+    for (Relay relay : underWay) {
+      if (!relay.route.containsAll(underWay.getLast().route)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** That acceptor is late or suspected. What should have passed it is sent again, directly. */
   void breakAt(NodeId acceptor) {
     Set<NodeId> cutOff = new TreeSet<>();

@@ -316,7 +316,7 @@ final class Phase2 {
 
   /**
    * Sends each acceptor the values that it has not been sent; acceptors with equal progress get the
-   * same message.
+   * same message. Returns whether these messages tell the decisions in time.
    */
   boolean flush() {
     boolean grown = flushed.before(next);
@@ -345,7 +345,7 @@ final class Phase2 {
       mustAskConfirm = false;
       askConfirm();
     }
-    return grown;
+    return grown && !chain.holdsUpDecisions();
   }
 
   /** Only new values take the chain, and only to acceptors that were sent all earlier ones. */

@@ -6,6 +6,7 @@ import io.synod.api.format.Formats;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.model.NodeId;
+import io.synod.broadcast.BroadcastSettings;
 import io.synod.peers.liveness.LinkWatch;
 import io.synod.peers.retransmission.VoteDelivery;
 import io.synod.register.proposer.RegisterSettings;
@@ -13,6 +14,7 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -28,14 +30,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class ChainTest implements Observer {
   private static final List<String> WHOLE = List.of("n1>n2", "n2>n3", "n3>n4", "n4>n5");
+  private static final int LARGE = 300_000;
 
   /** The links that have carried values, in any kind of message. */
   private final Set<String> used = new TreeSet<>();
+  /** The link of each large message. */
+  private final List<String> large = new ArrayList<>();
 
   @Override
   public void sent(NodeRun from, NodeId to, Message message) {
     if (message.payloadBytes() > 0 && !(message instanceof Forward) && !from.node().equals(to)) {
-      used.add(from.node() + ">" + to);
+      String link = from.node() + ">" + to;
+      used.add(link);
+      if (message.payloadBytes() >= LARGE) {
+        large.add(link);
+      }
     }
   }
 
@@ -86,6 +95,24 @@ class ChainTest implements Observer {
       story.at(2, () -> story.links.cutBoth(1, 2));
       valuesTake(story, 2.5, 3, List.of("n1>n2", "n2>n4", "n4>n5", "n1>n3"));
       valuesTake(story, 4, 5, List.of("n1>n2", "n2>n4", "n4>n5", "n5>n3"));
+    });
+  }
+
+  @Test
+  void anAcceptorThatReturnsBehindALargeValueGetsNoSecondCopy() {
+    // Commands wait for the window, so that a 2a leaves with each decision.
+    Variant narrowWindow = chain("multi-paxos", "leader")
+        .with(BroadcastSettings.WINDOW, 2).with(BroadcastSettings.BATCH_COUNT, 1);
+    run(narrowWindow, 9.1, story -> {
+      story.at(2, () -> story.links.cutBoth(1, 2));
+      story.at(2.8, () -> {
+        story.links.narrow(250_000);
+        story.workload.submitter(0).submitLarge(LARGE);
+      });
+      story.at(9, () -> {
+        assertThat(large).filteredOn(link -> link.endsWith(">n3")).containsExactly("n1>n3");
+        assertThat(used).contains("n5>n3");
+      });
     });
   }
 
