@@ -52,8 +52,11 @@ class MembersApiTest {
   @BeforeEach
   void start() throws IOException {
     node.membership(membership);
-    server = new AdminServer(node, new ServerMetrics(),
-        Settings.DEFAULTS.with(AdminSettings.STALL_TIMEOUT, STALL));
+    listen(Settings.DEFAULTS);
+  }
+
+  private void listen(Settings settings) throws IOException {
+    server = new AdminServer(node, new ServerMetrics(), settings);
     port = server.start(new PeerAddress("127.0.0.1", 0));
   }
 
@@ -153,6 +156,8 @@ class MembersApiTest {
 
   @Test
   void aChangeMayTakeLongerThanTheReadTimeout() throws Exception {
+    server.close();
+    listen(Settings.DEFAULTS.with(AdminSettings.STALL_TIMEOUT, STALL));
     CompletableFuture<HttpResponse<String>> answer = http.sendAsync(
         request("/members", REMOVE), HttpResponse.BodyHandlers.ofString());
     await().until(() -> !membership.asked().isEmpty());
