@@ -59,6 +59,7 @@ public final class MemberChanges {
   private final Replica replica;
   private final Diagnosis diagnosis;
   private final Optional<PeerRoundTrips> roundTrips;
+  private boolean hasNewReports;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
       SettingsAgreement settings, StatusParts health, LayerEventQueue events, NodeServices node) {
@@ -119,6 +120,22 @@ public final class MemberChanges {
     }
     settings.check();
     automatic.check();
+  }
+
+  /**
+   * A peer has reported its progress. One that was slow answers thousands of requests at once, and
+   * checking a change after each would keep the leader from sending heartbeats.
+   */
+  void onProgress() {
+    hasNewReports = true;
+  }
+
+  void endOfTurn() {
+    if (hasNewReports) {
+      hasNewReports = false;
+      coordinator.onProgress();
+    }
+    automatic.endOfTurn();
   }
 
   void onMessage(NodeId from, ReconfigMessage message) {

@@ -291,7 +291,7 @@ public final class NodeCore implements MessageHandler {
 
   private void onProgress(NodeId from, NodeProgress progress) {
     layers.broadcast().onMessage(from, progress);
-    members.coordinator().onProgress();
+    members.onProgress();
     register.onProgress();
     store.heard(from, progress);
     peers.notices().onReportOf(from);
@@ -375,7 +375,7 @@ public final class NodeCore implements MessageHandler {
     peers.alarms().endOfTurn();
     events.dispatch();
     health.members().endOfTurn();
-    members.automatic().endOfTurn();
+    members.endOfTurn();
     if (peers.disks().update()) {
       leadership.check();
     }

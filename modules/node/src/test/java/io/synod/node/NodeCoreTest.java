@@ -31,6 +31,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.change.ChangeRequest;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
@@ -47,6 +48,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A whole node of real layers, without threads. */
@@ -104,6 +106,34 @@ class NodeCoreTest {
     assertThat(core.report().status().leading()).isTrue();
     assertThat(core.report().status().voting()).isTrue();
     assertThat(core.report().status().epoch()).isEqualTo(1);
+  }
+
+  @Test
+  void aChangeIsCheckedOnceForAllReportsOfATurn() {
+    NodeCore core = alone();
+    AtomicInteger checks = new AtomicInteger();
+    core.members().coordinator().change(Era.ZERO, LayerHarness.members("n1", "n2"),
+        new ChangeRequest() {
+          @Override
+          public String waitsFor() {
+            return "check " + checks.incrementAndGet();
+          }
+
+          @Override
+          public void done(ChangeOutcome outcome) {
+            throw new AssertionError(outcome);
+          }
+        });
+    checks.set(0);
+
+    for (int i = 0; i < 100; i++) {
+      core.onMessage(N2,
+          new BroadcastMessage.NodeProgress(InstanceId.NONE, InstanceId.FIRST, OLD, Era.ZERO));
+    }
+    core.endOfTurn();
+    assertThat(checks).hasValue(1);
+    core.endOfTurn();
+    assertThat(checks).hasValue(1);
   }
 
   /** Its vote would wait for a turn that no peer causes. */
