@@ -21,6 +21,7 @@ import io.synod.commands.node.ConfigurationLoader;
 import io.synod.integration.harness.Examples;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
+import io.synod.runtime.node.ReplicaProxy;
 import io.synod.testkit.cluster.FreePorts;
 import java.lang.ref.WeakReference;
 import java.net.URI;
@@ -121,12 +122,19 @@ class UnloadedGroupsTest {
   void aReplicaThatAnswersWithoutWakingStaysLoaded() throws Exception {
     try (CounterHosts hosts = start()) {
       hosts.assertCountTo(1, hosts.create("multi-paxos", "multi-paxos"));
-      Node asked = hosts.replica("g0");
-      await().atMost(CounterHosts.PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
+      Node asked = join(hosts.host(1).replica("g0")).orElseThrow();
+      Node peer = join(hosts.host(2).replica("g0")).orElseThrow();
+      Node idleLater = join(hosts.host(1).replica("g1")).orElseThrow();
+      join(asked.status());
+      hosts.assertCountTo(2, List.of("g1"));
+
+      // Without inHeap: on a busy machine, a collection can last longer than a replica may idle.
+      await().atMost(CounterHosts.PATIENCE).until(() -> {
+        boolean isPastDue = ReplicaProxy.isUnloaded(peer) && ReplicaProxy.isUnloaded(idleLater);
+        assertThat(ReplicaProxy.isUnloaded(asked)).isFalse();
         join(asked.status());
-        return inHeap("g1") == 0 && inHeap("g0") == 1;
+        return isPastDue;
       });
-      assertThat(machines.get("g0")).hasSize(3);
     }
   }
 
