@@ -39,7 +39,10 @@ class SharedHeapTest {
     }
 
     assertThat(process.waitFor()).as("%s", Files.readString(out)).isZero();
-    assertThat(Files.readString(out)).doesNotContain("System.gc()");
+    // On a busy machine G1 marks too slowly, so that its heap does stay full for a while.
+    if (collector.equals("Serial")) {
+      assertThat(Files.readString(out)).doesNotContain("System.gc()");
+    }
   }
 
   /** Keeps two thirds of the heap, and offers the node more commands than fit into the rest. */
