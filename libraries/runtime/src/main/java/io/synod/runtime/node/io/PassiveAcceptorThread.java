@@ -41,6 +41,7 @@ final class PassiveAcceptorThread implements Runnable {
   private final Thread thread;
   private volatile boolean closed;
   private volatile boolean invited;
+  private final long capacity;
   private volatile long room;
   /** The size of all votes that were ever requested. */
   private final AtomicLong requested = new AtomicLong();
@@ -72,15 +73,16 @@ final class PassiveAcceptorThread implements Runnable {
   /**
    * Starts no thread yet.
    *
-   * @param room how many bytes of votes an empty acceptor can hold
+   * @param capacity how many bytes of votes an empty acceptor can hold
    * @param used is told after each access whether the acceptor has answered
    */
   PassiveAcceptorThread(String name, Member member, PassiveAcceptorProxy passiveAcceptorProxy,
-      Opener opener, long room, Consumer<Boolean> used) {
+      Opener opener, long capacity, Consumer<Boolean> used) {
     this.member = member;
     this.passiveAcceptorProxy = passiveAcceptorProxy;
     this.opener = opener;
-    this.room = room;
+    this.capacity = capacity;
+    this.room = capacity;
     this.used = used;
     this.thread = new Thread(this, name);
     thread.setDaemon(true);
@@ -116,6 +118,10 @@ final class PassiveAcceptorThread implements Runnable {
   /** Called by one thread only. */
   void durablePrefix(DurablePrefix known) {
     prefix = known;
+    // A store that fails cannot say that it has space again, and commands would wait for that.
+    if (failure().isPresent() && !known.atAll.before(known.here)) {
+      room = capacity;
+    }
   }
 
   /** How many bytes of votes the acceptor can hold besides the requested ones. Any thread. */

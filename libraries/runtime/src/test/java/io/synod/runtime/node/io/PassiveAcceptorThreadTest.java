@@ -137,6 +137,37 @@ class PassiveAcceptorThreadTest {
     thread.close();
   }
 
+  /** Otherwise no command is proposed until it is back, although the others are a quorum. */
+  @Test
+  void aFullStoreThatFailsHasSpaceWhenAllLeadersHaveItsValues() throws Exception {
+    AtomicBoolean fails = new AtomicBoolean();
+    PassiveAcceptorStore store = mock(PassiveAcceptorStore.class);
+    when(store.incarnation()).thenReturn(STORE);
+    when(store.room(any())).thenReturn(0L);
+    when(store.writeThenRead(any())).thenAnswer(call -> {
+      if (fails.get()) {
+        throw new StorageException("gone");
+      }
+      return MergedBlocks.EMPTY;
+    });
+    PassiveAcceptorProxy proxy = new PassiveAcceptorProxy(
+        context(), D1.id(), new LogReconfigPlugin()::create, message -> { });
+    PassiveAcceptorThread thread =
+        new PassiveAcceptorThread("d1", D1, proxy, () -> store, 10_000, answered -> { });
+    thread.start();
+    await().until(() -> thread.room() == 0);
+    InstanceId here = InstanceId.of(9);
+    var atAll = new PassiveAcceptorThread.DurablePrefix(here, here, here, here);
+    fails.set(true);
+    await().until(() -> thread.failure().isPresent());
+    thread.durablePrefix(
+        new PassiveAcceptorThread.DurablePrefix(InstanceId.FIRST, here, here, here));
+    assertThat(thread.room()).as("while a leader lacks values").isZero();
+    thread.durablePrefix(atAll);
+    assertThat(thread.room()).isEqualTo(10_000);
+    thread.close();
+  }
+
   /** Runs {@code access} for each access to the store. */
   private static void reportThreeTimes(
       Member member, AtomicReference<PassiveAcceptorThread> itself, Runnable access)
