@@ -58,7 +58,7 @@ public interface PassiveAcceptors {
 
   /**
    * The durable decided prefix of the processes that keep the state machine: {@code atAll} is on
-   * disk at all of them that may lead, {@code atMost} at most of them.
+   * disk at all of them for which votes are kept, {@code atMost} at most of them.
    */
   void durablePrefix(InstanceId atAll, InstanceId atMost);
 

@@ -14,6 +14,7 @@ import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.replication.limits.ReplicationSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -37,6 +38,7 @@ final class DurablePrefix {
   private final FailureDetector detector;
   private final PassiveAcceptors passiveAcceptors;
   private InstanceId own = InstanceId.NONE;
+  private InstanceId deletable = InstanceId.NONE;
   private boolean asked;
   private boolean changed;
   private boolean waiting;
@@ -122,9 +124,15 @@ final class DurablePrefix {
     InstanceId atMost = prefixes.get((prefixes.size() - 1) / 2);
     // An era must not wait for failed processes that it tolerates. One that stays needs the log.
     boolean oneStays = latest.mayLead(context.self()) || !present.isEmpty();
+    // Commands wait while an acceptor is full. A suspension ends that for an absent voter, but
+    // nothing would for an absent proposer.
+    boolean isFull =
+        passiveAcceptors.room() < context.settings().get(ReplicationSettings.MAX_COMMAND);
+    deletable = InstanceId.max(deletable, hereAndAt(leaders.stream()
+        .filter(id -> !isFull || present.contains(id) || latest.acceptors().contains(id))));
     passiveAcceptors.presentPrefix(atPresent);
     passiveAcceptors.durablePrefix(
-        hereAndAt(leaders.stream()), oneStays ? InstanceId.max(atMost, atPresent) : atMost);
+        deletable, oneStays ? InstanceId.max(atMost, atPresent) : atMost);
   }
 
   private InstanceId hereAndAt(Stream<NodeId> peers) {

@@ -2,9 +2,12 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.membership.Change;
+import io.synod.api.membership.Seat;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -42,5 +45,28 @@ class WitnessSpaceTest {
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(applied[1]).as("instances at the end").isGreaterThan(applied[0]);
     assertThat(votes[0]).as("votes, more than fit into the witnesses").isGreaterThan(200);
+  }
+
+  /** No suspension takes such a process from those for which votes are kept. */
+  @Test
+  void aProposerThatIsDownDoesNotKeepAWitnessFull() {
+    Story story = new Story(plot -> {
+      plot.n1Leads();
+      plot.change(1, 1, new Change.Replace(NodeId.of("n3"), Seat.parse("n3@n3:1=proposer")));
+      plot.at(3, () -> {
+        assertThat(plot.members(1).member(NodeId.of("n3")).orElseThrow().role())
+            .isEqualTo(Role.PROPOSER);
+        plot.node(3).crash();
+      });
+      for (int at = 6; at < 17; at += 2) {
+        plot.at(at, () -> plot.node(2).pause(700 * EventSimulator.MILLI));
+      }
+      plot.decides(1, 19, 20, true);
+    });
+    SimulationReport report = Simulation.of(new Variants().named(Variants.WITNESS)).nodes(3)
+        .candidates(3).seconds(21).faults(EnumSet.noneOf(FaultKind.class)).load(3, 40)
+        .script(story, false).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    assertThat(story.open).as("events that did not happen").isZero();
   }
 }
