@@ -48,7 +48,14 @@ Name(p) == /\ store = 1 /\ peer[p] = "empty"
            /\ peer' = [peer EXCEPT ![p] = "named"]
            /\ UNCHANGED <<seen, forced, store, confirmed, admitted>>
 
-Next == Admit \/ LoseOwn \/ \E p \in Peers : Confirm(p) \/ Restart(p) \/ Lose(p) \/ Name(p)
+(* A passive acceptor cannot say that it is a replacement. So the member records its store there (PassiveAcceptorProxy). *)
+NamePassive(p) == /\ store = 1 /\ peer[p] = "empty"
+                  /\ peer' = [peer EXCEPT ![p] = "first"]
+                  /\ seen' = IF Broken = "recordAtPassive" THEN seen ELSE [seen EXCEPT ![p] = 1]
+                  /\ forced' = [forced EXCEPT ![p] = seen'[p]]
+                  /\ UNCHANGED <<store, confirmed, admitted>>
+
+Next == Admit \/ LoseOwn \/ \E p \in Peers : Confirm(p) \/ Restart(p) \/ Lose(p) \/ Name(p) \/ NamePassive(p)
 Spec == Init /\ [][Next]_vars
 
 OneFirstStore == admitted # {1, 2}

@@ -272,6 +272,11 @@ public final class PassiveAcceptorProxy {
         onNext(message);
       }
     }
+    // This store may have replaced the one that met the process, which announces itself only once.
+    // It would then take an emptied store of the process for the first one.
+    if (!Era.max(configurations.active(), othersAdopted).equals(Era.ZERO)) {
+      meet(node.incarnation());
+    }
     if (looks) {
       looks = false;
       collected.replies.addAll(state());
@@ -342,11 +347,15 @@ public final class PassiveAcceptorProxy {
 
   /** The process's store asks whether it is the first one under its id that writes here. */
   private void onIntroduce(AnnounceStore announceStore) {
+    meet(announceStore.incarnation());
+    collected.replies.add(new KnownStore(announceStore.incarnation(), seenStore));
+  }
+
+  private void meet(Incarnation storeOfProcess) {
     if (seenStore == null) {
-      seenStore = announceStore.incarnation();
+      seenStore = storeOfProcess;
       collected.persist(new DurableRecord.PeerStoreSeen(node.self(), seenStore));
     }
-    collected.replies.add(new KnownStore(announceStore.incarnation(), seenStore));
   }
 
   /** The answer of the process: the first store that it has recorded under this acceptor's id. */

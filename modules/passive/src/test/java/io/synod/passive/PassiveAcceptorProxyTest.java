@@ -73,8 +73,12 @@ class PassiveAcceptorProxyTest {
     private final PassiveAcceptorProxy passiveAcceptorProxy;
 
     Process(NodeId id) {
+      this(id, LayerHarness.STORE);
+    }
+
+    Process(NodeId id, Incarnation store) {
       this.id = id;
-      LayerHarness harness = new LayerHarness(id, LayerHarness.STORE);
+      LayerHarness harness = new LayerHarness(id, store);
       this.log = harness.notes();
       this.passiveAcceptorProxy = new PassiveAcceptorProxy(
           harness.context(Settings.DEFAULTS), D1, new LogReconfigPlugin()::create, heard::add);
@@ -260,6 +264,23 @@ class PassiveAcceptorProxyTest {
     one.open();
     assertThat(one.asks(new AnnounceStore(second))).as("after a restart, too")
         .contains(new KnownStore(second, first));
+  }
+
+  /** It may have replaced the store to which the processes announced themselves. */
+  @Test
+  void aStoreOfALaterEraConfirmsNoEmptiedProcess() {
+    one.asks(new ConfigurationActive(ONE, ON_DISK), startBallot(B1, ONE, 1));
+    for (int looks = 0; looks < 2; looks++) {
+      two.passiveAcceptorProxy.look();
+      two.asks();
+    }
+    Incarnation emptied = new Incarnation(22);
+    for (NodeId id : List.of(N1, N2)) {
+      Process restarted = new Process(id, emptied);
+      restarted.open();
+      assertThat(restarted.asks(new AnnounceStore(emptied))).as(id.name())
+          .contains(new KnownStore(emptied, LayerHarness.STORE));
+    }
   }
 
   @Test
