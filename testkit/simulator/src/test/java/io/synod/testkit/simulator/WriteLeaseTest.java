@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,30 @@ class WriteLeaseTest {
   void twoHoldersMissAPromise(String mutant) {
     assertThat(LongStream.range(0, SEEDS).filter(s -> missesAPromise(Mutants.named(mutant), s)))
         .hasSizeGreaterThan(SEEDS / 4);
+  }
+
+  /** As in production, where the store stays open when a step is refused. */
+  @Test
+  void onlyAFailureMakesAProcessWaitForItsOwnLease() {
+    simulator = new EventSimulator(1);
+    SimulatedPassiveAcceptors storage =
+        new SimulatedPassiveAcceptors(simulator, new Observer() {}, new FaultCounts(), "leased");
+    PassiveAccess access = storage.access(
+        PROCESSES.get(0), NodeId.of("d1"), () -> false, PassiveAcceptorMutation.NONE);
+    assertThat(opensAtOnce(access)).as("first").isTrue();
+    promise(access, ballot(0));
+    assertThat(opensAtOnce(access)).as("again").isTrue();
+
+    storage.failing(1);
+    access.exchange(new BlockUpdate(Ballot.BOTTOM, List.of(), Optional.empty()), m -> {}, () -> {});
+    simulator.runUntil(simulator.now() + EventSimulator.SECOND);
+    assertThat(opensAtOnce(access)).as("after a failure").isFalse();
+  }
+
+  private static boolean opensAtOnce(PassiveAccess access) {
+    AtomicBoolean opened = new AtomicBoolean();
+    access.open(records -> opened.set(true), () -> {});
+    return opened.get();
   }
 
   private boolean missesAPromise(Alteration alteration, long seed) {

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  */
 public interface PassiveAccess {
   /**
-   * Opens the acceptor for a new run of the process. Then calls {@code opened} with the records
-   * that the process must know again, or {@code failed}.
+   * Opens the acceptor, at the start and after a lost or refused step. Then calls {@code opened}
+   * with the records that the process must know again, or {@code failed}.
    */
   void open(Consumer<List<DurableRecord>> opened, Runnable failed);
 

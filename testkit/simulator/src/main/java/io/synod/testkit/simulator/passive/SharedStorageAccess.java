@@ -29,6 +29,7 @@ final class SharedStorageAccess implements PassiveAccess {
   private final LockTimings times;
   private final double rate;
   private SharedStorageAcceptor steps;
+  private boolean open;
   private SimulatedSharedStorage.Log taken;
   private long end;
   private Consumer<MergedBlocks> done;
@@ -51,13 +52,22 @@ final class SharedStorageAccess implements PassiveAccess {
     this.rate = passives.clockRate();
   }
 
-  /** After a restart, the process takes the area over before it relies on the content. */
+  /**
+   * After a restart or a failure, the process takes the area over before it relies on the content.
+   * After a refused step the store is still open, and keeps its lease.
+   */
   @Override
   public void open(Consumer<List<DurableRecord>> opened, Runnable failed) {
     if (!passives.reaches(process, id)) {
+      open = false;
       failed.run();
       return;
     }
+    if (open) {
+      opened.accept(own());
+      return;
+    }
+    open = true;
     steps = new SharedStorageAcceptor(process, memory.newRun(), times);
     if (memory.meets(process)) {
       opened.accept(own());
@@ -117,6 +127,7 @@ final class SharedStorageAccess implements PassiveAccess {
   }
 
   private void fail() {
+    open = false;
     steps.failed();
     lost.run();
   }
