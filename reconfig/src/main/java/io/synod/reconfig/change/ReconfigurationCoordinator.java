@@ -88,6 +88,7 @@ public final class ReconfigurationCoordinator {
     private final ChangeObstacles obstacles;
     private final ChangeRequest request;
     private final long begun;
+    private final long runningAtBegin = tracker.detector().records().runningNanos();
     private final long deadline;
     private final Era expected;
     private final Era makes;
@@ -98,6 +99,7 @@ public final class ReconfigurationCoordinator {
     /** Present while members have not said whether they can run the configuration. */
     private Optional<MemberInspection.Round> question = Optional.empty();
     private String doing = "begins";
+    /** The value of {@link #waited} when the request last lacked no answer. */
     private long answeredAt;
 
     Change(Configuration wanted, Era expected, ChangeRequest request) {
@@ -106,7 +108,6 @@ public final class ReconfigurationCoordinator {
       this.expected = expected;
       this.makes = expected.next();
       this.begun = context.clock().nanos();
-      this.answeredAt = begun;
       this.deadline = begun
           + context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT);
       this.request = request;
@@ -117,6 +118,11 @@ public final class ReconfigurationCoordinator {
 
     long since() {
       return context.clock().nanos() - begun;
+    }
+
+    /** The time since the request without this node's own pauses, in which it hears nobody. */
+    long waited() {
+      return tracker.detector().records().runningNanos() - runningAtBegin;
     }
 
     boolean overdue() {
@@ -360,18 +366,18 @@ public final class ReconfigurationCoordinator {
       end(change, new ChangeOutcome.NotLeader(election.leader()));
       return;
     }
+    long waited = change.waited();
     String awaited = change.request.waitsFor();
     if (awaited.isEmpty()) {
-      change.answeredAt = context.clock().nanos();
-    } else if (context.clock().nanos() - change.answeredAt >= UNANSWERED_NANOS) {
+      change.answeredAt = waited;
+    } else if (waited - change.answeredAt >= UNANSWERED_NANOS) {
       end(change, unavailable(awaited + "; nothing was changed"));
       return;
     }
     String lacks = change.obstacles.first()
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
     change.doing = lacks.isEmpty() ? awaited : lacks;
-    List<Member> unheard = change.since() < GONE_NANOS
-        ? List.of() : change.joiningMembers.unheard();
+    List<Member> unheard = waited < GONE_NANOS ? List.of() : change.joiningMembers.unheard();
     Optional<String> objection = change.joiningMembers.objection();
     if (objection.isPresent()) {
       end(change, refused(objection.get() + "; nothing was changed"));
@@ -381,7 +387,7 @@ public final class ReconfigurationCoordinator {
       endUnchanged(change);
     } else if (change.doing.isEmpty()) {
       proposeOrHandOver(change);
-    } else if (change.overdue() || change.since() >= GONE_NANOS
+    } else if (change.overdue() || waited >= GONE_NANOS
         && change.joiningMembers.ready() && change.obstacles.lacksQuorum()) {
       end(change, unavailable("not in time: " + change.doing));
     }
@@ -407,7 +413,7 @@ public final class ReconfigurationCoordinator {
       release(change);
       decided.add(new DecidedChanges.Decided(
           change.expected, change.before, change.before, change.request, change.deadline));
-    } else if (change.since() >= SAME_STORE_NANOS) {
+    } else if (change.waited() >= SAME_STORE_NANOS) {
       end(change, refused("this would change nothing: " + unchanged
           + " answers with the store that already has the vote"));
     } else {

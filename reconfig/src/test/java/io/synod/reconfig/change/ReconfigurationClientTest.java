@@ -41,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that receives a request for a change asks the leader until it knows the outcome. */
 @SuppressWarnings("deprecation") // these parts are deprecated only for users
@@ -338,6 +340,20 @@ class ReconfigurationClientTest {
     broadcast.index(0);
     harness.advance(1_000);
     assertThat(broadcast.changes()).as("the quorum came too late").isEmpty();
+  }
+
+  /** The longer pause also exceeds the time for which a new member is awaited. */
+  @ParameterizedTest
+  @ValueSource(ints = {3_500, 12_000})
+  void aLeaderBlamesNobodyForItsOwnPause(int millis) {
+    leading();
+    server.onRequest(N2, new RequestReconfiguration(7, Era.ZERO, FOUR));
+    harness.pause(millis);
+    harness.advance(500);
+    assertThat(told()).isEmpty();
+    harness.advance(3_000);
+    assertThat(told()).as("silence after the pause").contains(new ChangeOutcome.Refused(
+        "no quorum of the acceptors answers the leader n1; nothing was changed", UNAVAILABLE));
   }
 
   @Test

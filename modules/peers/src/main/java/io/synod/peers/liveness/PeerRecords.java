@@ -155,6 +155,15 @@ public final class PeerRecords {
   }
 
   /**
+   * The time in which this node has run and could hear its peers. A long interval between two calls
+   * may count as a pause.
+   */
+  public long runningNanos() {
+    countRunningTime();
+    return runningNanos;
+  }
+
+  /**
    * The one place that discounts this node's own pauses. Messages may wait unhandled after one, so
    * each suspicion begins again. But a host finds failures on a loop of its own, and while all its
    * groups fail over, each of them has such pauses.

@@ -154,6 +154,11 @@ public final class LayerHarness implements Effects, Timers, Clock {
     whenDurable.clear();
   }
 
+  /** Lets time pass in which no timer runs, as in a long garbage collection. */
+  public void pause(long millis) {
+    now += millis * 1_000_000;
+  }
+
   /** Lets time pass in steps of a millisecond. */
   public void advance(long millis) {
     for (long i = 0; i < millis; i++) {
