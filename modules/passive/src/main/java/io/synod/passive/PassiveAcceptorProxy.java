@@ -272,9 +272,7 @@ public final class PassiveAcceptorProxy {
         onNext(message);
       }
     }
-    // This store may have replaced the one that met the process, which announces itself only once.
-    // It would then take an emptied store of the process for the first one.
-    if (!Era.max(configurations.active(), othersAdopted).equals(Era.ZERO)) {
+    if (mustKnowProcess()) {
       meet(node.incarnation());
     }
     if (looks) {
@@ -288,6 +286,24 @@ public final class PassiveAcceptorProxy {
     collected.records.forEach(record -> bytes += sizeOf(record));
     underWay = true;
     return Optional.of(new BlockUpdate(ballot, collected.records, votesFrom));
+  }
+
+  /**
+   * This store may have replaced the one that met the process, which announces itself only once. It
+   * would then take an emptied store of the process for the first one. That matters if the process
+   * has votes or a ballot to forget. Others write nothing: on shared storage, each write of a
+   * follower takes the lease from the leader.
+   */
+  private boolean mustKnowProcess() {
+    if (writesInBallot()) {
+      return !Era.max(configurations.active(), othersAdopted).equals(Era.ZERO);
+    }
+    return !configurations.active().equals(Era.ZERO)
+        && configurations.activeConfiguration().acceptors().contains(node.self());
+  }
+
+  private boolean writesInBallot() {
+    return !ballot.equals(Ballot.BOTTOM) && !collected.records.isEmpty();
   }
 
   /**
@@ -410,9 +426,8 @@ public final class PassiveAcceptorProxy {
     MergedReply answer = new MergedReply(
         context.incarnation(), merged, acceptor.adopted(), retention.safeElsewhere());
     List<Message> replies = List.copyOf(collected.replies);
-    boolean speaks = !ballot.equals(Ballot.BOTTOM) && !collected.records.isEmpty();
-    boolean refused =
-        speaks && (ballot.before(merged.promised()) || collected.leavesEra(merged.adopted()));
+    boolean refused = writesInBallot()
+        && (ballot.before(merged.promised()) || collected.leavesEra(merged.adopted()));
     collected.clear();
     votesFrom = Optional.empty();
     ballot = Ballot.BOTTOM;

@@ -270,17 +270,32 @@ class PassiveAcceptorProxyTest {
   @Test
   void aStoreOfALaterEraConfirmsNoEmptiedProcess() {
     one.asks(new ConfigurationActive(ONE, ON_DISK), startBallot(B1, ONE, 1));
-    for (int looks = 0; looks < 2; looks++) {
-      two.passiveAcceptorProxy.look();
-      two.asks();
-    }
+    List<Member> members = new ArrayList<>(ON_DISK.members());
+    members.replaceAll(member -> member.id().equals(N2)
+        ? new Member(N2, LayerHarness.STORE, URI.create("node://h:2"), Role.ACCEPTOR) : member);
+    two.asks(new ConfigurationActive(new Era(2), ON_DISK.members(members)));
+
+    assertThat(knownAfterEmptying(N1)).as("has led").containsExactly(LayerHarness.STORE);
+    assertThat(knownAfterEmptying(N2)).as("has a vote").containsExactly(LayerHarness.STORE);
+  }
+
+  /** On shared storage, it would take the lease for writing from the leader. */
+  @Test
+  void aProposerThatOnlyFollowsDoesNotRecordItsStore() {
+    one.asks(new ConfigurationActive(ONE, ON_DISK), startBallot(B1, ONE, 1));
+    two.asks(new ConfigurationActive(ONE, ON_DISK));
+    two.passiveAcceptorProxy.look();
+    two.asks();
+
+    assertThat(knownAfterEmptying(N2)).singleElement().isNotEqualTo(LayerHarness.STORE);
+  }
+
+  private List<Incarnation> knownAfterEmptying(NodeId id) {
     Incarnation emptied = new Incarnation(22);
-    for (NodeId id : List.of(N1, N2)) {
-      Process restarted = new Process(id, emptied);
-      restarted.open();
-      assertThat(restarted.asks(new AnnounceStore(emptied))).as(id.name())
-          .contains(new KnownStore(emptied, LayerHarness.STORE));
-    }
+    Process restarted = new Process(id, emptied);
+    restarted.open();
+    return restarted.asks(new AnnounceStore(emptied)).stream().filter(KnownStore.class::isInstance)
+        .map(answer -> ((KnownStore) answer).known()).toList();
   }
 
   @Test
