@@ -272,7 +272,7 @@ public final class PassiveAcceptorProxy {
         onNext(message);
       }
     }
-    if (mustKnowProcess()) {
+    if (seenStore == null && mustKnowProcess()) {
       meet(node.incarnation());
     }
     if (looks) {
