@@ -42,7 +42,7 @@ import java.util.TreeSet;
  */
 @SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class ReconfigurationCoordinator {
-  /** A change is refused if its request has waited for an answer for this time. */
+  /** A change is refused if its request has waited for an answer of processes for this time. */
   private static final long UNANSWERED_NANOS = 3 * Durations.RESEND_MAX;
 
   /**
@@ -123,6 +123,14 @@ public final class ReconfigurationCoordinator {
     /** The time since the request without this node's own pauses, in which it hears nobody. */
     long waited() {
       return tracker.detector().records().runningNanos() - runningAtBegin;
+    }
+
+    /**
+     * How long the request may lack an answer. A passive acceptor answers after the access that is
+     * under way, which may have to wait for a slow store, or until a lease expires.
+     */
+    long patience() {
+      return before.passive().isEmpty() ? UNANSWERED_NANOS : GONE_NANOS;
     }
 
     boolean overdue() {
@@ -370,7 +378,7 @@ public final class ReconfigurationCoordinator {
     String awaited = change.request.waitsFor();
     if (awaited.isEmpty()) {
       change.answeredAt = waited;
-    } else if (waited - change.answeredAt >= UNANSWERED_NANOS) {
+    } else if (waited - change.answeredAt >= change.patience()) {
       end(change, unavailable(awaited + "; nothing was changed"));
       return;
     }

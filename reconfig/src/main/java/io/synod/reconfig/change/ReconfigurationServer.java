@@ -11,6 +11,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.TimerKind;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -106,8 +107,22 @@ public final class ReconfigurationServer {
     Queue<Consumer<Optional<String>>> once = new ArrayDeque<>(List.of(then));
     Consumer<Boolean> end = isConfirmed -> Optional.ofNullable(once.poll()).ifPresent(it ->
         it.accept(isConfirmed ? Optional.empty() : Optional.of(RemoteRequest.noQuorum(context))));
-    TimerKind.DEADLINE.after(context.timers(), RemoteRequest.SILENT_NANOS, () -> end.accept(false));
+    whenRunFor(runningNanos() + RemoteRequest.SILENT_NANOS, () -> end.accept(false));
     broadcast.readIndex(index -> end.accept(index >= 0));
+  }
+
+  /** A pause of this node does not count, because answers may wait unhandled after it. */
+  private void whenRunFor(long nanos, Runnable task) {
+    if (runningNanos() >= nanos) {
+      task.run();
+    } else {
+      TimerKind.DEADLINE.after(
+          context.timers(), FailureDetector.ROLL_CALL_NANOS, () -> whenRunFor(nanos, task));
+    }
+  }
+
+  private long runningNanos() {
+    return FailureDetector.of(context, broadcast).records().runningNanos();
   }
 
   private void remember(Key key, RemoteRequest request) {

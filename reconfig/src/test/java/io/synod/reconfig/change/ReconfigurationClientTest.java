@@ -22,8 +22,10 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
@@ -35,6 +37,7 @@ import io.synod.testkit.fake.FakeElection;
 import io.synod.testkit.fake.ForbiddenPlaces;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.Majorities;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,16 +56,21 @@ class ReconfigurationClientTest {
 
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
-  private final NodeContext context = harness.context(Settings.DEFAULTS);
-  private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
   private final List<String> doing = new ArrayList<>();
   private final List<ChangeOutcome> outcomes = new ArrayList<>();
   private final List<ReconfigurationClient.Elsewhere> announced = new ArrayList<>();
+  private ConfigurationSource configurations;
   private ReconfigurationClient client;
   private ReconfigurationServer server;
 
   @BeforeEach
   void following() {
+    followingIn(LayerHarness.THREE);
+  }
+
+  private void followingIn(Configuration initial) {
+    NodeContext context = harness.context(initial, Settings.DEFAULTS);
+    configurations = new LogReconfigPlugin().create(context);
     ActiveConfiguration tracker =
         new ActiveConfiguration(context, configurations, broadcast, Map::of, id -> false,
             book -> {}, new ForbiddenPlaces());
@@ -353,6 +361,34 @@ class ReconfigurationClientTest {
     assertThat(told()).isEmpty();
     harness.advance(3_000);
     assertThat(told()).as("silence after the pause").contains(new ChangeOutcome.Refused(
+        "no quorum of the acceptors answers the leader n1; nothing was changed", UNAVAILABLE));
+  }
+
+  @Test
+  void aPlanBlamesNobodyForThePauseOfTheLeader() {
+    leading();
+    List<Optional<String>> objections = new ArrayList<>();
+    server.confirm(objections::add);
+    harness.pause(3_500);
+    harness.advance(500);
+    assertThat(objections).isEmpty();
+    harness.advance(2_000);
+    assertThat(objections).as("silence after the pause")
+        .containsExactly(Optional.of("no quorum of the acceptors answers the leader n1"));
+  }
+
+  /** With the default lease, one late write to shared storage stops the leader for 7 s. */
+  @Test
+  void aChangeWaitsForPassiveAcceptorsUntilALeaseHasExpired() {
+    List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
+    members.add(new Member(N4, new Incarnation(4), URI.create("leased:///d"), Role.PASSIVE));
+    followingIn(LayerHarness.THREE.members(members));
+    leading();
+    server.onRequest(N2, new RequestReconfiguration(7, Era.ZERO, LayerHarness.THREE));
+    harness.advance(8_000);
+    assertThat(told()).isEmpty();
+    harness.advance(2_500);
+    assertThat(told()).contains(new ChangeOutcome.Refused(
         "no quorum of the acceptors answers the leader n1; nothing was changed", UNAVAILABLE));
   }
 
