@@ -224,9 +224,11 @@ public final class Procedures {
       cluster.configure(seat);
       servers.start(seat.id(), Map.of());
       if (old.role() == Role.PROPOSER) { // it hears nobody, and needs only the disks to lead
-        eventuallyInParallel(() ->
-            assertThat(servers.get(other(old), "/leader").path("leader").asText())
-            .isEqualTo(old.id().name()));
+        eventuallyInParallel(() -> {
+          cluster.write(old.id()); // while idle, it would not notice that another node took over
+          assertThat(servers.get(other(old), "/leader").path("leader").asText())
+              .isEqualTo(old.id().name());
+        });
       }
       requestAddress(seat);
       members.set(members.indexOf(old), seat);
