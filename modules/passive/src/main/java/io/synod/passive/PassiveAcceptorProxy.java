@@ -434,7 +434,7 @@ public final class PassiveAcceptorProxy {
     for (Message reply : replies) {
       if (reply instanceof Reply said) {
         answer.after(said).ifPresent(this::answer);
-      } else {
+      } else if (!(refused && reply instanceof KnownStore)) { // its record may be missing
         answers.accept(reply);
       }
     }

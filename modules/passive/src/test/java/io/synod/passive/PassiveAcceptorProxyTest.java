@@ -290,6 +290,16 @@ class PassiveAcceptorProxyTest {
     assertThat(knownAfterEmptying(N2)).singleElement().isNotEqualTo(LayerHarness.STORE);
   }
 
+  /** Shared storage does not record the store in such a step. */
+  @Test
+  void aRefusedStepConfirmsNoStore() {
+    two.asks(prepare(B2));
+    AnnounceStore announce = new AnnounceStore(LayerHarness.STORE);
+
+    assertThat(one.asks(announce, prepare(B1))).noneMatch(KnownStore.class::isInstance);
+    assertThat(one.asks(announce)).contains(new KnownStore(LayerHarness.STORE, LayerHarness.STORE));
+  }
+
   private List<Incarnation> knownAfterEmptying(NodeId id) {
     Incarnation emptied = new Incarnation(22);
     Process restarted = new Process(id, emptied);

@@ -75,7 +75,7 @@ public final class SharedBlock {
       } else if (record instanceof Checkpoint checkpoint) {
         written.clear();
         written.add(with(process, checkpoint));
-      } else if (!refused || isFact(record)) {
+      } else if (!refused || outlastsRefusal(record, update)) {
         add(record, now, written);
       }
     }
@@ -104,6 +104,14 @@ public final class SharedBlock {
     return update.ballot().before(now.promised())
         || update.records().stream().anyMatch(record -> record instanceof StoredPhase1c stored
             && stored.phase1c().era().compareTo(now.adopted()) < 0);
+  }
+
+  /**
+   * A refused ballot leaves nothing here that its process could forget. Only that process could
+   * record its store, and it would take the lease from the leader to do so.
+   */
+  private static boolean outlastsRefusal(DurableRecord record, BlockUpdate update) {
+    return record instanceof PeerStoreSeen ? update.ballot().equals(Ballot.BOTTOM) : isFact(record);
   }
 
   /** Whether the record is true under every leader. */

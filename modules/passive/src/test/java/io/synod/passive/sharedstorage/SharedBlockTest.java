@@ -60,11 +60,19 @@ class SharedBlockTest {
     step(N2, HIGH, new Promised(HIGH));
     Activated active = new Activated(new Era(1), THREE);
     DecidedUpTo decided = new DecidedUpTo(InstanceId.of(4));
-    PeerStoreSeen seen = new PeerStoreSeen(N1, STORE);
-    assertThat(step(N1, LOW, voted(LOW, 9, 1), active, decided, seen, new Promised(LOW)))
-        .containsExactly(active, decided, seen);
-    assertThat(step(N1, LOW, voted(LOW, 9, 1), active, decided, seen)).as("known").isEmpty();
+    assertThat(step(N1, LOW, voted(LOW, 9, 1), active, decided, new Promised(LOW)))
+        .containsExactly(active, decided);
+    assertThat(step(N1, LOW, voted(LOW, 9, 1), active, decided)).as("known").isEmpty();
     assertThat(votes()).isEmpty();
+  }
+
+  @Test
+  void aRefusedBallotTakesNoLeaseToRecordItsStore() {
+    step(N2, HIGH, new Promised(HIGH));
+    PeerStoreSeen seen = new PeerStoreSeen(N1, STORE);
+    assertThat(step(N1, LOW, new Promised(LOW), seen)).isEmpty();
+    assertThat(step(N1, Ballot.BOTTOM, seen)).as("in a step of its own").containsExactly(seen);
+    assertThat(step(N1, Ballot.BOTTOM, seen)).as("known").isEmpty();
   }
 
   @Test
