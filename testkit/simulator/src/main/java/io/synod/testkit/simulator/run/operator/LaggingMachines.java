@@ -32,6 +32,7 @@ record LaggingMachines(Site site) {
     site.run().faults().happened(FaultKind.LAGGING_MACHINE);
     Console console = site.console();
     console.requireService(3, "ManualWorks", "the cluster has no fault");
+    site.run().network().calm(); // a heartbeat that an earlier fault has delayed deposes a leader
     site.time().pass(SETTLING);
     SimulatedNode leader = console.awaitLeader();
     List<SimulatedNode> replicas = random.shuffled(console.replicas());

@@ -33,7 +33,8 @@ record WrongChanges(Site site) {
     site.run().faults().happened(FaultKind.WRONG_ADDRESS);
     List<SimulatedNode> members = random.shuffled(site.console().members());
     SimulatedNode asked = members.get(0);
-    // A node that is alone has nobody who could try its address.
+    // A node that is alone, or hears nobody yet, has nobody who could try its address.
+    site.time().await(GIVES_UP, this::leaderHearsReplicas);
     NodeId moved = members.stream().skip(site.console().replicas().size() > 1 ? 0 : 1)
         .map(SimulatedNode::id).filter(id -> random.nextBoolean()).findFirst().orElse(NEWCOMER);
     PeerAddress address = random.nextInt(3) == 0 && !moved.equals(asked.id())
@@ -59,6 +60,13 @@ record WrongChanges(Site site) {
       mustBeRefused(change, asked);
       other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
     });
+  }
+
+  private boolean leaderHearsReplicas() {
+    SimulatedNode leader = site.console().awaitLeader();
+    return site.console().replicas().stream().filter(node -> node != leader).allMatch(
+        node -> leader.process().membershipStatus().memberStatuses().stream()
+            .anyMatch(member -> member.id().equals(node.id()) && member.isHeard()));
   }
 
   private Change moveTo(Seat seat, SeededRandom random) {
