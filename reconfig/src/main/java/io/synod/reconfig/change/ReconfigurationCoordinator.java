@@ -23,7 +23,6 @@ import io.synod.api.model.Reconfigure;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.Schedule;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
@@ -42,9 +41,6 @@ import java.util.TreeSet;
  */
 @SuppressWarnings("deprecation") // ActiveConfiguration is deprecated only for users
 public final class ReconfigurationCoordinator {
-  /** A change is refused if its request has waited for an answer of processes for this time. */
-  private static final long UNANSWERED_NANOS = 3 * Durations.RESEND_MAX;
-
   /**
    * For this time, a member that still answers with the store that votes may be about to get
    * another one.
@@ -123,14 +119,6 @@ public final class ReconfigurationCoordinator {
     /** The time since the request without this node's own pauses, in which it hears nobody. */
     long waited() {
       return tracker.detector().records().runningNanos() - runningAtBegin;
-    }
-
-    /**
-     * How long the request may lack an answer. A passive acceptor answers after the access that is
-     * under way, which may have to wait for a slow store, or until a lease expires.
-     */
-    long patience() {
-      return before.passive().isEmpty() ? UNANSWERED_NANOS : GONE_NANOS;
     }
 
     boolean overdue() {
@@ -378,7 +366,7 @@ public final class ReconfigurationCoordinator {
     String awaited = change.request.waitsFor();
     if (awaited.isEmpty()) {
       change.answeredAt = waited;
-    } else if (waited - change.answeredAt >= change.patience()) {
+    } else if (waited - change.answeredAt >= RemoteRequest.patience(change.before)) {
       end(change, unavailable(awaited + "; nothing was changed"));
       return;
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -107,17 +108,18 @@ public final class ReconfigurationServer {
     Queue<Consumer<Optional<String>>> once = new ArrayDeque<>(List.of(then));
     Consumer<Boolean> end = isConfirmed -> Optional.ofNullable(once.poll()).ifPresent(it ->
         it.accept(isConfirmed ? Optional.empty() : Optional.of(RemoteRequest.noQuorum(context))));
-    whenRunFor(runningNanos() + RemoteRequest.SILENT_NANOS, () -> end.accept(false));
+    long limit = runningNanos() + RemoteRequest.patience(configurations.activeConfiguration());
+    whenRunFor(limit, once::isEmpty, () -> end.accept(false));
     broadcast.readIndex(index -> end.accept(index >= 0));
   }
 
   /** A pause of this node does not count, because answers may wait unhandled after it. */
-  private void whenRunFor(long nanos, Runnable task) {
+  private void whenRunFor(long nanos, BooleanSupplier isAnswered, Runnable task) {
     if (runningNanos() >= nanos) {
       task.run();
-    } else {
-      TimerKind.DEADLINE.after(
-          context.timers(), FailureDetector.ROLL_CALL_NANOS, () -> whenRunFor(nanos, task));
+    } else if (!isAnswered.getAsBoolean()) {
+      TimerKind.DEADLINE.after(context.timers(), FailureDetector.ROLL_CALL_NANOS,
+          () -> whenRunFor(nanos, isAnswered, task));
     }
   }
 

@@ -5,9 +5,11 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.ReconfigurationProgress;
 import io.synod.api.message.ReconfigMessage.Signal;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.peers.liveness.FailureDetector;
 import io.synod.peers.timing.Durations;
 import io.synod.peers.timing.TimerKind;
 import java.util.Optional;
@@ -20,7 +22,7 @@ final class RemoteRequest implements ChangeRequest {
   /** The time between two requests to a quorum, or to the node that received the request. */
   private static final long CONFIRM_NANOS = Durations.RESEND_MAX;
   /** After this time without an answer, the quorum or that node counts as not answering. */
-  static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
+  private static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
@@ -69,6 +71,14 @@ final class RemoteRequest implements ChangeRequest {
     }
     return now - askedAt <= SILENT_NANOS ? ""
         : requester + ", which received the request, does not answer the leader " + context.self();
+  }
+
+  /**
+   * How many nanoseconds a change or its plan waits for an answer. A passive acceptor answers after
+   * the access that is under way, which may wait for a slow store, or until a lease expires.
+   */
+  static long patience(Configuration present) {
+    return present.passive().isEmpty() ? 3 * CONFIRM_NANOS : FailureDetector.GONE_NANOS;
   }
 
   static String noQuorum(NodeContext leader) {

@@ -372,22 +372,26 @@ class ReconfigurationClientTest {
     harness.pause(3_500);
     harness.advance(500);
     assertThat(objections).isEmpty();
-    harness.advance(2_000);
+    harness.advance(3_000);
     assertThat(objections).as("silence after the pause")
         .containsExactly(Optional.of("no quorum of the acceptors answers the leader n1"));
   }
 
   /** With the default lease, one late write to shared storage stops the leader for 7 s. */
   @Test
-  void aChangeWaitsForPassiveAcceptorsUntilALeaseHasExpired() {
+  void aChangeAndItsPlanWaitForPassiveAcceptorsUntilALeaseHasExpired() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
     members.add(new Member(N4, new Incarnation(4), URI.create("leased:///d"), Role.PASSIVE));
     followingIn(LayerHarness.THREE.members(members));
     leading();
     server.onRequest(N2, new RequestReconfiguration(7, Era.ZERO, LayerHarness.THREE));
+    List<Optional<String>> objections = new ArrayList<>();
+    server.confirm(objections::add);
     harness.advance(8_000);
     assertThat(told()).isEmpty();
+    assertThat(objections).isEmpty();
     harness.advance(2_500);
+    assertThat(objections).singleElement().matches(Optional::isPresent);
     assertThat(told()).contains(new ChangeOutcome.Refused(
         "no quorum of the acceptors answers the leader n1; nothing was changed", UNAVAILABLE));
   }
