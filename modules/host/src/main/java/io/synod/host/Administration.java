@@ -300,9 +300,20 @@ public final class Administration {
     }
     waiting.add(() -> {
       Job<T> job = new Job<>(request);
-      job.when(() -> registration.isCurrent() && !level.isRising(), () -> body.accept(job));
+      job.when(() -> registration.isCurrent() && awaitedFounder().isEmpty() && !level.isRising(),
+          () -> body.accept(job));
     });
     check();
+  }
+
+  /**
+   * A founder that runs, but has not registered yet. A new cluster has no level until then, so a
+   * group would begin with too few replicas, and could not grow.
+   */
+  private Optional<NodeId> awaitedFounder() {
+    return entries.members().stream().filter(name -> entries.host(name).isEmpty()
+        && peers.liveness().hosts().containsKey(name)
+        && !peers.downFor(GATHER_NANOS).contains(name)).findFirst();
   }
 
   /** Called regularly, and when the directory has changed. */
@@ -337,8 +348,10 @@ public final class Administration {
         } else if (hasTime()) {
           return false;
         } else {
-          failed(new IllegalStateException(
-              registration.problem().orElse("the placement service has not answered in time")));
+          failed(new IllegalStateException(registration.problem()
+              .or(() -> awaitedFounder().map(name ->
+                  name + " runs, but has not joined the placement service. Its status says why"))
+              .orElse("the placement service has not answered in time")));
         }
         return true;
       };
