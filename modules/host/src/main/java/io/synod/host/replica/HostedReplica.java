@@ -294,7 +294,8 @@ public final class HostedReplica implements MessageHandler {
   }
 
   private boolean isIntroduced() {
-    return heartbeat.filter(this::isUnanimous).isPresent() && core.hasMetAllPeers()
+    boolean isAlone = eras.activeConfiguration().members().size() == 1; // it sends no heartbeat
+    return (isAlone || heartbeat.filter(this::isUnanimous).isPresent()) && core.hasMetAllPeers()
         && !keeper.isMoving() && !hasSuccessor() && core.report().recentWarning().isEmpty();
   }
 

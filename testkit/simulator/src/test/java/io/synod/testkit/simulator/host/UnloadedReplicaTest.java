@@ -96,6 +96,21 @@ class UnloadedReplicaTest {
   }
 
   @Test
+  void theOnlyReplicaOfAGroupIsUnloadedAndServesAgain() {
+    hosts = new ScriptedHosts(
+        Settings.DEFAULTS.with(HostSettings.MAX_QUIESCENT, 0), HostAlteration.SOUND);
+    hosts.createWithOneCopy();
+    hosts.clients().finish();
+    hosts.run(UNLOADING_SECONDS);
+    assertThat(hosts.group().unloaded()).hasSize(1);
+
+    hosts.restart(hosts.host(0));
+    hosts.run(UNLOADING_SECONDS);
+    assertThat(hosts.group().unloaded()).hasSize(1);
+    assertThat(hosts.finish()).as("each client sends one more command").isEmpty();
+  }
+
+  @Test
   void aRecordFromBeforeTheStartCountsOnlyWhenItIsChecked() {
     idleGroup(0);
     isBusy = true;
