@@ -307,12 +307,12 @@ public final class Administration {
   }
 
   /**
-   * A founder that runs, but has not registered yet. A new cluster has no level until then, so a
-   * group would begin with too few replicas, and could not grow.
+   * A founder that runs, but has not registered yet, while the only group is the placement service.
+   * The cluster has no level until then, so a group would get too few replicas, and could not grow.
    */
   private Optional<NodeId> awaitedFounder() {
-    return entries.members().stream().filter(name -> entries.host(name).isEmpty()
-        && peers.liveness().hosts().containsKey(name)
+    return entries.members().stream().filter(name -> entries.size() == 1
+        && entries.host(name).isEmpty() && peers.liveness().hosts().containsKey(name)
         && !peers.downFor(GATHER_NANOS).contains(name)).findFirst();
   }
 

@@ -46,10 +46,9 @@ class LateFounderTest {
     return resolved ? shape : shape.unresolved();
   }
 
-  private void create() {
-    assertThat(hosts.world().master.entries().hosts()).hasSize(1);
+  private void create(String name) {
     Administration.NewGroup group =
-        new Administration.NewGroup(GroupSpec.named("g"), this::shape, 1, false);
+        new Administration.NewGroup(GroupSpec.named(name), this::shape, 1, false);
     hosts.firstFounder().running().orElseThrow().ask(
         core -> core.administration().create(group, new Request<>() {
           @Override
@@ -67,7 +66,7 @@ class LateFounderTest {
 
   @Test
   void theFirstGroupWaitsForFoundersThatRun() {
-    create();
+    create("g");
     losesCalls = false;
     hosts.run(20);
 
@@ -78,7 +77,7 @@ class LateFounderTest {
 
   @Test
   void aRequestThatWaitsInVainNamesTheFounder() {
-    create();
+    create("g");
     hosts.run(30);
 
     assertThat(answers).singleElement().asString()
@@ -86,12 +85,18 @@ class LateFounderTest {
   }
 
   @Test
-  void aFounderThatIsGoneHoldsUpNoGroup() {
-    create();
-    hosts.stop(hosts.world().hosts.get(2));
+  void aFounderThatFailsBeforeItRegistersHoldsUpOnlyTheFirstGroupAndNotForGood() {
+    SimulatedHost failing = hosts.world().hosts.get(2);
+    create("g");
+    hosts.stop(failing);
     losesCalls = false;
     hosts.run(20);
-
     assertThat(answers).containsExactly("g");
+
+    hosts.restart(hosts.firstFounder());
+    create("other");
+    hosts.run(4);
+    assertThat(hosts.world().master.entries().host(failing.name())).isEmpty();
+    assertThat(answers).containsExactly("g", "other");
   }
 }
