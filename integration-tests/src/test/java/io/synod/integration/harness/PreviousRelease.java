@@ -2,6 +2,7 @@ package io.synod.integration.harness;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.tools.cluster.Directories;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,8 +48,10 @@ public final class PreviousRelease {
   }
 
   private static void build(String commit, Path jars) throws IOException {
-    Path sources = Files.createDirectories(Examples.root().resolve("target/releases/" + commit));
-    Path log = sources.resolve("build.log");
+    Path sources = Examples.root().resolve("target/releases/" + commit);
+    // Maven would take half a jar of an interrupted build for a finished one.
+    Directories.delete(Files.createDirectories(sources));
+    Path log = Files.createDirectories(sources).resolve("build.log");
     String archive = sources.resolve("sources.tar").toString();
     assumeTrue(Files.exists(Examples.root().resolve(".git"))
         && run(Examples.root(), log, "git", "archive", "--output", archive, commit),
