@@ -12,9 +12,17 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A {@link CountingClient} that sees only the jars of an earlier release. */
 final class ReleaseClient implements Closeable {
+  /**
+   * When a loader is freed, its copy of Netty's native library unregisters the methods of the
+   * classes with the same names in the system class loader, and so breaks later tests in this JVM.
+   */
+  private static final Queue<ClassLoader> KEPT = new ConcurrentLinkedQueue<>();
+
   private final URLClassLoader loader;
   private final Object client;
 
@@ -25,6 +33,7 @@ final class ReleaseClient implements Closeable {
     }
     path.add(CountingClient.class.getProtectionDomain().getCodeSource().getLocation());
     loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    KEPT.add(loader);
     assertThat(loader.loadClass(SynodClient.class.getName()).getProtectionDomain().getCodeSource()
         .getLocation().getPath()).as("where the client's classes come from").contains(commit);
     // ServiceLoader would find the transports of this release otherwise.
